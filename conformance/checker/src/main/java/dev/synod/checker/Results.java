@@ -135,7 +135,7 @@ final class Results {
     }
 
     private static Location location(Position at) {
-        return new Location(at.module(), at.line(), at.column(), at.endLine(), at.endColumn());
+        return new Location(at.module(), at.line(), at.writtenColumn(), at.endLine(), at.writtenEnd());
     }
 
     private List<State> behaviour() {

@@ -1,9 +1,11 @@
 package dev.synod.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.cli.options.Durations;
 import dev.synod.cli.options.JsonOption;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
+import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.ModuleReport;
 import dev.synod.tlc.ModuleReport.Status;
 import dev.synod.tlc.UnusableInputException;
@@ -63,6 +65,9 @@ final class ModuleCommands {
         @Mixin
         private JsonOption json;
 
+        /** The findings about the current module. */
+        final List<Finding> findings = new ArrayList<>();
+
         @Override
         public final Integer call() throws IOException, InterruptedException {
             if (paths.isEmpty() && !Files.isDirectory(DEFAULT_PATH)) {
@@ -75,15 +80,20 @@ final class ModuleCommands {
                     work.resolve("logs"), Optional.ofNullable(timeout).map(text -> Durations.positive("--time-limit", text)));
             PrintWriter out = json.text();
             List<ModuleReport> reports = new ArrayList<>();
+            List<ObjectNode> results = new ArrayList<>();
             for (Path module : ModelFinder.modules(from, names, "--module")) {
+                findings.clear();
                 ModuleReport report = apply(tools, module, work);
+                ObjectNode result = ResultJson.of(report);
+                findings.forEach(finding -> result.withArray("findings").addPOJO(finding.fields()));
+                results.add(result);
                 reports.add(report);
                 ModuleStory.lines(report, again(module)).forEach(out::println);
                 out.flush();
             }
             out.println(ModuleStory.summary(reports));
             out.flush();
-            json.result().putArray("modules").addAll(reports.stream().map(ResultJson::of).toList());
+            json.result().putArray("modules").addAll(results);
             return json.finish(status(reports).status());
         }
 
@@ -113,7 +123,7 @@ final class ModuleCommands {
     static final class Parse extends OnModules {
         @Override
         ModuleReport apply(ModuleTools tools, Path module, Path work) throws IOException, InterruptedException {
-            return tools.parse(module);
+            return tools.parse(module, findings::add);
         }
     }
 

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -197,6 +198,26 @@ class EveryEntryPointTest {
                         .containsOnlyOnce(fault.id());
             }
         }
+    }
+
+    @Tag("sweep")
+    @ParameterizedTest
+    @ValueSource(strings = {"parse " + MODULE, "check " + MODULE + " --rerun", "check " + MODULE + " --rerun --engine synod",
+        "replay " + DIR + "/run.txt --spec " + MODULE, "eval inside " + MODULE})
+    void allSemanticErrorsAreFindingsWithTheirRanges(String line) throws IOException {
+        Fault.all().get(0).write(Path.of(DIR), Path.of(LIBRARY));
+        Files.writeString(Path.of(MODULE), """
+                ---- MODULE Gate ----
+                EXTENDS Steps
+                Spec ≜ Init ∧ □[Next]_insde
+                Low ==\tinside < Limt
+                ====
+                """);
+        CommandRun run = CommandRun.of((line + " --json").split(" "));
+        assertThat(new ObjectMapper().readTree(run.out()).findPath("findings").findParents("id")).as(run.all())
+                .filteredOn(found -> found.get("id").asText().equals("semantic-error"))
+                .map(found -> found.get("line") + ":" + found.get("column") + "-" + found.get("endColumn"))
+                .containsExactly("3:23-27", "4:17-20");
     }
 
     @ParameterizedTest

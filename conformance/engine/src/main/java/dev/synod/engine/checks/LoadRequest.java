@@ -97,7 +97,8 @@ public record LoadRequest(Tool tool, Configuration configuration, Map<String, St
 
     private Place place(Stream<Token> tokens, String name) {
         return tokens.filter(token -> token.text().equals(name)).findFirst()
-                .map(token -> new Place(configuration.file(), token.line(), token.column())).orElse(Place.of(configuration.file()));
+                .map(token -> new Place(configuration.file(), token.line(), token.column(),
+                        new Place.End(token.line(), token.column() + name.length() - 1))).orElse(Place.of(configuration.file()));
     }
 
     /** A {@link Configuration} has no positions, so its file is read again when there is a finding. A generated one has no file. */

@@ -70,6 +70,11 @@ public record Finding(FindingKind kind, Severity severity, Place place, String m
         fields.put("file", place.file());
         fields.put("line", place.line());
         fields.put("column", place.column());
+        Place.End end = place.end();
+        if (end != null) {
+            fields.put("endLine", end.line());
+            fields.put("endColumn", end.column());
+        }
         fields.put("message", message);
         fields.put("remedy", remedy);
         fields.values().removeAll(List.of("", 0));

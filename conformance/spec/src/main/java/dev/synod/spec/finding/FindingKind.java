@@ -7,6 +7,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public enum FindingKind {
     // Modules
+    SYNTAX_ERROR(Severity.ERROR),
+    SEMANTIC_ERROR(Severity.ERROR),
     STALE_TRANSLATION(Severity.ERROR),
     WRONG_TRANSLATION(Severity.ERROR),
     UNTRANSLATED_ALGORITHM(Severity.WARNING),

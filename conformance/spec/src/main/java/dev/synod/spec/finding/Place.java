@@ -1,29 +1,34 @@
 package dev.synod.spec.finding;
 
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a finding is.
  *
  * @param file   the file as messages name it; empty if there is none
  * @param line   counts from 1; 0 for the whole file
- * @param column counts from 1; 0 for the whole line
+ * @param column counts UTF-16 code units from 1 in the user's text; 0 for the whole line
+ * @param end    the last character; null if the place is not a range, or comes from an earlier release's cache
  */
 @NullMarked
-public record Place(String file, int line, int column) {
+public record Place(String file, int line, int column, @Nullable End end) {
     /** The place of a finding about a model or a run as a whole. */
     public static final Place NONE = of("");
 
     /** A position in a module. This package depends on no other, because results of every kind refer to it. */
     public interface InModule {
-        /** Returns the module's name; empty if the position is nowhere. */
-        String module();
+        /** Returns its range in the user's text. */
+        Place place();
+    }
 
-        /** Returns the line. */
-        int line();
+    /** The line and column of the last character of a range. */
+    public record End(int line, int column) {
+    }
 
-        /** Returns the column. */
-        int column();
+    /** Creates a place that is not a range. */
+    public Place(String file, int line, int column) {
+        this(file, line, column, null);
     }
 
     /** Returns a whole file. */
@@ -31,9 +36,9 @@ public record Place(String file, int line, int column) {
         return new Place(file, 0, 0);
     }
 
-    /** Returns the start of a range in a module. */
+    /** Returns a range in a module. */
     public static Place of(InModule at) {
-        return at.module().isEmpty() ? NONE : new Place(at.module() + ".tla", at.line(), at.column());
+        return at.place();
     }
 
     @Override

@@ -3,8 +3,10 @@ package dev.synod.spec.sany;
 import dev.synod.files.OutputException;
 import dev.synod.files.OutputFile;
 import dev.synod.files.TemporaryFiles;
+import dev.synod.spec.config.SourceText;
 import dev.synod.spec.library.BundledModules;
 import dev.synod.spec.source.ModuleText;
+import dev.synod.spec.source.WrittenColumns;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.UnusableInputException;
 import java.io.Closeable;
@@ -41,6 +43,7 @@ public final class ModuleFiles implements FilenameToStream, Closeable {
     private final Map<String, File> modules = new LinkedHashMap<>();
     /** The modules that follow another one in its file, by the names that files of their own would have. */
     private final Map<String, String> appended = new HashMap<>();
+    private final WrittenColumns columns = new WrittenColumns();
 
     /**
      * Finds modules with the help of a folder that somebody else removes.
@@ -109,6 +112,21 @@ public final class ModuleFiles implements FilenameToStream, Closeable {
                 .allMatch(e -> Arrays.equals(e.getValue(), content(find(e.getKey(), true))));
     }
 
+    /** Returns the columns of the modules that the parser asked for. */
+    WrittenColumns columns() {
+        return columns;
+    }
+
+    /** Returns the name of the module that the parser asked for last, in which a syntax error would be. */
+    String last() {
+        return modules.keySet().stream().reduce("", (earlier, later) -> later).replaceFirst("\\.tla$", "");
+    }
+
+    /** Returns the parser's errors with the columns of the user's files. */
+    String written(String errors) {
+        return columns.inOutput(errors, last());
+    }
+
     /** Returns the user's files of the modules that the parser asked for. */
     List<Path> sources() {
         return modules.keySet().stream().flatMap(name -> source(name.replaceFirst("\\.tla$", "")).stream()).distinct().toList();
@@ -166,7 +184,10 @@ public final class ModuleFiles implements FilenameToStream, Closeable {
         if (!isModule) {
             return file.toString();
         }
-        ModuleText text = ModuleText.of(content(file.toFile()));
+        byte[] bytes = content(file.toFile());
+        ModuleText text = ModuleText.of(bytes);
+        columns.add(file.getFileName().toString().replaceFirst("\\.tla$", ""), bytes,
+                text.rewritten().orElseGet(() -> SourceText.of(bytes)));
         text.appended().forEach((name, module) -> appended.putIfAbsent(name + ".tla", module));
         return text.rewritten().map(module -> rewritten(file.getFileName().toString(), module)).orElse(file.toString());
     }

@@ -4,8 +4,10 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Overrides;
+import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.Symbol.Declared;
+import dev.synod.spec.source.WrittenColumns;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -31,6 +33,7 @@ import tla2sany.semantic.SymbolNode;
 @NullMarked
 final class Modules {
     private final ModuleNode root;
+    private final WrittenColumns columns;
     private final Predicate<ModuleNode> builtIn;
     private final Map<String, ModuleNode> byName = new HashMap<>();
     private final IdentityHashMap<SymbolNode, ModuleNode> homes = new IdentityHashMap<>();
@@ -41,12 +44,18 @@ final class Modules {
     private final IdentityHashMap<SemanticNode, Object> overridden = new IdentityHashMap<>();
     private final List<Declared> assigned = new ArrayList<>();
 
-    Modules(ModuleNode root, List<ModuleNode> all, Predicate<ModuleNode> builtIn, Overrides overrides) {
+    Modules(ModuleNode root, List<ModuleNode> all, Predicate<ModuleNode> builtIn, Overrides overrides, WrittenColumns columns) {
+        this.columns = columns;
         this.root = root;
         this.builtIn = builtIn;
         all.forEach(module -> add(module, Set.of()));
         overrides.replaced().forEach(this::replace);
         overrides.assigned().forEach(this::assign);
+    }
+
+    /** Returns where a node is, also in the user's file. */
+    Position position(SemanticNode node) {
+        return Nodes.written(Nodes.position(node), columns);
     }
 
     private void add(ModuleNode module, Set<OpDeclNode> outside) {
@@ -104,7 +113,7 @@ final class Modules {
         SymbolNode symbol = find(name);
         if (symbol instanceof OpDefNode) {
             Declared constant = new Declared(name.toString(), symbol.getArity(), Level.CONSTANT, false,
-                    Nodes.position(Nodes.source(symbol)));
+                    position(Nodes.source(symbol)));
             overridden.put(key(name, symbol), constant);
             assigned.add(constant);
         }
@@ -122,7 +131,7 @@ final class Modules {
     }
 
     Declared declared(OpDeclNode node) {
-        return declared.computeIfAbsent(node, Nodes::declared);
+        return declared.computeIfAbsent(node, key -> Nodes.declared(key, position(key)));
     }
 
     List<Declared> constants() {

@@ -7,6 +7,7 @@ import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol.Bound;
 import dev.synod.spec.resolved.Symbol.Declared;
+import dev.synod.spec.source.WrittenColumns;
 import java.lang.reflect.Field;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -54,6 +55,12 @@ final class Nodes {
         return new Position(at.source(), at.beginLine(), at.beginColumn(), at.endLine(), at.endColumn());
     }
 
+    /** Returns a position with the columns of the user's file. */
+    static Position written(Position at, WrittenColumns columns) {
+        return new Position(at.module(), at.line(), at.column(), at.endLine(), at.endColumn(),
+                columns.of(at.module(), at.line(), at.column()), columns.of(at.module(), at.endLine(), at.endColumn()));
+    }
+
     /** Returns where the arguments of an application that are {@code @} are written. */
     static List<Position> oldValues(OpApplNode node) {
         if (node.getTreeNode() == null || Arrays.stream(node.getArgs()).noneMatch(AtNode.class::isInstance)) {
@@ -73,7 +80,7 @@ final class Nodes {
         return new Bound(parameter.getName().toString(), parameter.getArity(), position(parameter));
     }
 
-    static Declared declared(OpDeclNode node) {
+    static Declared declared(OpDeclNode node, Position at) {
         boolean variable = node.getKind() == ASTConstants.VariableDeclKind || node.getKind() == ASTConstants.NewVariableKind;
         Level level = switch (node.getKind()) {
             case ASTConstants.NewStateKind -> Level.STATE;
@@ -81,7 +88,7 @@ final class Nodes {
             case ASTConstants.NewTemporalKind -> Level.TEMPORAL;
             default -> variable ? Level.STATE : Level.CONSTANT;
         };
-        return new Declared(node.getName().toString(), node.getArity(), level, variable, position(node));
+        return new Declared(node.getName().toString(), node.getArity(), level, variable, at);
     }
 
     /** Returns the name of the operator that a node applies; empty if it is no application. */

@@ -1,11 +1,13 @@
 package dev.synod.spec.sany;
 
 import dev.synod.spec.checks.RefusedException;
+import dev.synod.spec.finding.Finding;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import dev.synod.spec.resolved.Symbol;
+import dev.synod.spec.source.WrittenColumns;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,18 +70,32 @@ public final class ResolvedReader {
     private static Function<Overrides, ResolvedSpec> resolver(SanyParser.Parsed parsed, ModuleFiles files, boolean proofs) {
         ModuleNode root = parsed.root();
         if (root == null) {
-            throw RefusedException.explained(new ResolutionException(parsed.errors(), true), SanyParser.translations(files));
+            String errors = files.written(parsed.errors());
+            throw RefusedException.explained(new ResolutionException(errors, true), findings(errors, files));
         }
         Map<String, List<String>> sources = new LinkedHashMap<>();
         files.contents().forEach((file, content) -> sources.put(file.replaceFirst("\\.tla$", ""),
                 new String(content, StandardCharsets.UTF_8).lines().toList()));
         Set<String> bundled = sources.keySet().stream().filter(files::isBundled).collect(Collectors.toSet());
+        WrittenColumns columns = files.columns();
         return overrides -> SanyParser.exclusively(() -> resolve(root, parsed, sources, new Modules(root, parsed.modules(),
-                module -> module.isStandard() || bundled.contains(Nodes.position(module).module()), overrides), proofs));
+                module -> module.isStandard() || bundled.contains(Nodes.position(module).module()), overrides, columns), columns,
+                proofs));
+    }
+
+    /** Returns the errors in the user's files, and the faulty translations that may cause them. */
+    private static List<Finding> findings(String errors, ModuleFiles files) {
+        List<Finding> found = ParserErrors.semantic(errors);
+        if (found.isEmpty() && WrittenColumns.POINT.matcher(errors).find()) {
+            found = List.of(ParserErrors.syntax(files.last(), errors));
+        }
+        List<String> own = files.sources().stream().map(file -> file.getFileName().toString()).toList();
+        return Stream.concat(SanyParser.translations(files).stream(), found.stream().filter(error -> own.contains(error.place().file())))
+                .toList();
     }
 
     private static ResolvedSpec resolve(ModuleNode root, SanyParser.Parsed parsed, Map<String, List<String>> sources, Modules modules,
-            boolean proofs) {
+            WrittenColumns columns, boolean proofs) {
         Resolver resolver = new Resolver(modules);
         Map<String, Symbol> names = new LinkedHashMap<>();
         SymbolNode[] visible = Stream.of(root.getConstantDecls(), root.getVariableDecls(), root.getOpDefs(),
@@ -94,7 +110,9 @@ public final class ResolvedReader {
         return new ResolvedSpec(root.getName().toString(), modules.constants(), modules.variables(), Collections.unmodifiableMap(names),
                 statements, Collections.unmodifiableMap(sources), words(parsed.modules(), sources.keySet()),
                 Stream.concat(Stream.of(root), root.getExtendedModuleSet().stream()).map(module -> module.getName().toString())
-                        .collect(Collectors.toUnmodifiableSet()), parsed.warnings());
+                        .collect(Collectors.toUnmodifiableSet()),
+                parsed.warnings().stream().map(each -> new ResolvedSpec.Warning(Nodes.written(each.position(), columns), each.text()))
+                        .toList());
     }
 
     /** TLC numbers every token when it parses the files, root first, and then each string literal when it checks them, root last. */

@@ -94,7 +94,7 @@ final class Resolver {
                 all.add(expr(assumption.getAssume(), Scope.of(instance)));
             } catch (ResolutionException e) {
                 // No tool needs the assumption to load the module. It stays as a formula without a value.
-                all.add(Exprs.name(new Declared("the assumption", 0, Level.CONSTANT, false, Nodes.position(assumption))));
+                all.add(Exprs.name(new Declared("the assumption", 0, Level.CONSTANT, false, modules.position(assumption))));
             }
         }
         instance.definitions.values().forEach(definition -> definition.assumeForInstance(all));
@@ -118,7 +118,7 @@ final class Resolver {
     }
 
     Expr expr(SemanticNode node, Scope scope) {
-        Position at = Nodes.position(node);
+        Position at = modules.position(node);
         if (!scope.instance().onlyRenames() && Nodes.bindsPrimes(node)) {
             return instantiated(node, scope);
         } else if (node instanceof OpApplNode application) {
@@ -160,7 +160,7 @@ final class Resolver {
             variables.add((Declared) ((Expr.Call) Objects.requireNonNull(own.substitute(variable))).symbol());
             values.add(Objects.requireNonNull(scope.substitute(variable)));
         }
-        return new Expr.Instantiated(List.copyOf(variables), List.copyOf(values), expr(node, own), Nodes.position(node));
+        return new Expr.Instantiated(List.copyOf(variables), List.copyOf(values), expr(node, own), modules.position(node));
     }
 
     /** Translates a formula or a sequent. The scope that is returned has the sequent's NEW symbols. */
@@ -172,7 +172,7 @@ final class Resolver {
         List<Expr.Hypothesis> hypotheses = new ArrayList<>();
         for (SemanticNode assumed : sequent.getAssumes()) {
             if (assumed instanceof NewSymbNode declaration) {
-                Declared symbol = Nodes.declared(declaration.getOpDeclNode());
+                Declared symbol = Nodes.declared(declaration.getOpDeclNode(), modules.position(declaration.getOpDeclNode()));
                 hypotheses.add(new Expr.Hypothesis(symbol, declaration.getSet() == null ? null : expr(declaration.getSet(), scope)));
                 scope = scope.with(declaration.getOpDeclNode(), symbol);
             } else {
@@ -180,7 +180,7 @@ final class Resolver {
             }
         }
         return new Scoped<>(new Expr.Sequent(sequent.getIsBoxAssumeProve(), List.copyOf(hypotheses), expr(sequent.getProve(), scope),
-                Nodes.position(node)), scope);
+                modules.position(node)), scope);
     }
 
     // Built-in constructs
@@ -188,7 +188,7 @@ final class Resolver {
     private Expr builtIn(OpApplNode node, Scope scope) {
         String name = Nodes.operator(node);
         ExprOrOpArgNode[] args = node.getArgs();
-        Position at = Nodes.position(node);
+        Position at = modules.position(node);
         Builtin builtin = Nodes.builtin(name);
         Binder binder = Nodes.binder(name);
         if (builtin != null) {
@@ -216,7 +216,7 @@ final class Resolver {
     private Expr except(ExprOrOpArgNode[] args, Scope scope, Position at) {
         Expr function = expr(args[0], scope);
         for (int i = 1; i < args.length; i++) {
-            Bound old = new Bound("@", 0, Nodes.position(args[i]));
+            Bound old = new Bound("@", 0, modules.position(args[i]));
             function = new Expr.Except(function, exprs(((OpApplNode) part(args[i], 0)).getArgs(), scope), old,
                     expr(part(args[i], 1), scope.with(args[i], old)), at);
         }
@@ -425,7 +425,7 @@ final class Resolver {
         }
         Scoped<List<Bound>> own = bind(Nodes.parameters(source), Scope.of(instance));
         Definition definition = new Definition(instance.prefix + source.getName(), Nodes.kind(source), modules.source(source),
-                Stream.concat(instance.parameters.stream(), own.value().stream()).toList(), false, Nodes.position(source));
+                Stream.concat(instance.parameters.stream(), own.value().stream()).toList(), false, modules.position(source));
         instance.definitions.put(source, definition);
         pending.add(() -> define(definition, source, own.scope(), own.scope().arguments()));
         return definition;
@@ -462,7 +462,7 @@ final class Resolver {
                     && !modules.isTopLevel(node)) {
                 Scoped<List<Bound>> parameters = bind(Nodes.parameters(node), scope);
                 Definition definition = new Definition(node.getName().toString(), Nodes.kind(node), modules.source(node),
-                        parameters.value(), true, Nodes.position(node));
+                        parameters.value(), true, modules.position(node));
                 made.put(node, definition);
                 scope = parameters.scope().with(node, definition);
             }
@@ -475,7 +475,7 @@ final class Resolver {
 
     /** Returns what a name of the root module means, with the parameters that it has there. */
     Symbol visible(SymbolNode symbol) {
-        Position at = Nodes.position(symbol);
+        Position at = modules.position(symbol);
         List<Bound> parameters = symbol instanceof OpDeclNode ? IntStream.range(0, symbol.getArity())
                 .mapToObj(i -> new Bound("_" + i, 0, at)).toList() : Arrays.stream(Nodes.parameters(symbol)).map(Nodes::bound).toList();
         List<Expr> arguments = parameters.stream().map(Exprs::argument).toList();

@@ -51,7 +51,8 @@ public final class SpecificationReader {
     static Specification of(Path module, ModuleFiles files, SanyParser.Parsed parsed) {
         if (parsed.root() == null) {
             throw new UnusableInputException(faulty(module, files, parsed.errors()).toString(),
-                    "a module that does not parse: " + parsed.errors(), "a module that SANY accepts", ParseRemedy.of(parsed.errors()));
+                    "a module that does not parse: " + files.written(parsed.errors()), "a module that SANY accepts",
+                    ParseRemedy.of(parsed.errors()));
         }
         Map<String, Module> modules = new LinkedHashMap<>();
         Set<String> standard = new HashSet<>();

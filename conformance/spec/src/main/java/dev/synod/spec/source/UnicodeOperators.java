@@ -61,6 +61,11 @@ final class UnicodeOperators {
         return String.join("\n", result);
     }
 
+    /** Returns the ASCII spelling of an operator, and any other character as it is. */
+    static String spelling(char character) {
+        return ASCII.getOrDefault(character, String.valueOf(character));
+    }
+
     private static boolean isBullet(String code, int at) {
         return code.charAt(at) == '∧' || code.charAt(at) == '∨' || code.startsWith("/\\", at) || code.startsWith("\\/", at);
     }

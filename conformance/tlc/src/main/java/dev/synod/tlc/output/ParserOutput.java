@@ -1,5 +1,7 @@
 package dev.synod.tlc.output;
 
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.sany.ParserErrors;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.Location;
 import java.io.File;
@@ -109,6 +111,23 @@ public final class ParserOutput {
             }
         }
         return new ParserError(CheckResult.Stage.PARSING, Optional.empty(), String.join("\n", lines).strip());
+    }
+
+    /** Returns the syntax error, or all semantic errors. An error without a place, such as a missing module, is not among them. */
+    public List<Finding> findings() {
+        StringBuilder listed = new StringBuilder();
+        boolean inErrors = false;
+        for (int at = 0; at < lines.size(); at++) {
+            String line = lines.get(at);
+            if (PARSE_ERROR.matcher(line).find()) {
+                return List.of(ParserErrors.syntax(lastModule(at), parseError(at).message()));
+            } else if (line.startsWith("***")) {
+                inErrors = ERRORS.matcher(line).matches();
+            } else if (inErrors) {
+                listed.append(line).append('\n');
+            }
+        }
+        return ParserErrors.semantic(listed.toString());
     }
 
     private ParserError parseError(int start) {

@@ -257,6 +257,9 @@ public final class RunTranscript {
                     + violated.entrySet().stream().map(kind -> kind.getKey() + " (" + kind.getValue() + ")")
                             .collect(Collectors.joining("; "))));
         }
+        if (errors().stream().anyMatch(error -> MessageCode.isParsing(error.code()))) {
+            all.addAll(parser.findings());
+        }
         laterError.ifPresent(error -> all.add(continued("an error, which ended the search: " + error)));
         return all;
     }

@@ -2,6 +2,7 @@ package dev.synod.tlc.process;
 
 import dev.synod.files.OutputFile;
 import dev.synod.files.TemporaryFiles;
+import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModuleReport;
@@ -25,8 +26,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * The tools that work on modules rather than on models: the parser SANY, the PlusCal translator, the typesetter TLATeX,
@@ -69,20 +73,30 @@ public class ModuleTools {
      * @throws InterruptedException if the calling thread is interrupted
      */
     public ModuleReport parse(Path module) throws IOException, InterruptedException {
-        ModuleReport first = parse(module, false);
-        return first.status() == Status.WRONG && StagedModules.mayClash(module, around(module), first.message()) ? parse(module, true)
-                : first;
+        return parse(module, error -> { });
     }
 
-    private ModuleReport parse(Path module, boolean privateImports) throws IOException, InterruptedException {
-        Path log = log(module, "parse");
+    /** Does the same, and passes on each error. */
+    @API(status = API.Status.INTERNAL)
+    public ModuleReport parse(Path module, Consumer<Finding> errors) throws IOException, InterruptedException {
         ParserOutput output = new ParserOutput();
+        ModuleReport report = parse(module, false, output);
+        if (report.status() == Status.WRONG && StagedModules.mayClash(module, around(module), report.message())) {
+            output = new ParserOutput();
+            report = parse(module, true, output);
+        }
+        output.findings().forEach(errors);
+        return report;
+    }
+
+    private ModuleReport parse(Path module, boolean privateImports, ParserOutput output) throws IOException, InterruptedException {
+        Path log = log(module, "parse");
         ToolProcess.Ending ending;
         try (StagedModules staged = new StagedModules(tools, module, around(module), privateImports)) {
             List<Path> folders = new ArrayList<>(staged.library());
             folders.add(0, staged.module().getParent());
             ending = new ToolProcess(work -> java(work, folders.stream().distinct().toList(), "tla2sany.SANY",
-                    List.of(staged.module().toString())), log).within(timeLimit).run(line -> output.line(staged.original(line)));
+                    List.of(staged.module().toString())), log).within(timeLimit).run(line -> output.line(staged.asWritten(line)));
         }
         if (ending.stop() != Stop.NONE) {
             return timedOut(module, log);
@@ -96,7 +110,8 @@ public class ModuleTools {
         // SANY exits with 0 even after semantic errors, and it may crash without one.
         if (output.hasError()) {
             ParserOutput.ParserError error = output.error();
-            return new ModuleReport(module, Status.WRONG, error.message(), error.location(), Optional.of(log));
+            String others = output.findings().stream().skip(1).map(other -> "\n" + other).collect(Collectors.joining());
+            return new ModuleReport(module, Status.WRONG, error.message() + others, error.location(), Optional.of(log));
         }
         boolean complete = ending.exitCode() == 0 && output.processed(name(module));
         return new ModuleReport(module, complete ? Status.DONE : Status.UNDECIDED,

@@ -131,7 +131,7 @@ public final class SharedMachines implements AutoCloseable {
         Machine machine = take(run.heapMegabytes());
         boolean again = false;
         try {
-            ToolProcess.Ending ending = machine.run(run, logFile, line -> transcript.line(staged.original(line)));
+            ToolProcess.Ending ending = machine.run(run, logFile, line -> transcript.line(staged.asWritten(line)));
             RunResult result = Tlc.judge(run, transcript, ending, start, logFile);
             again = machine.usable() && !(result.result() instanceof CheckResult.ToolCrash)
                     && !(result.result() instanceof CheckResult.LimitReached);

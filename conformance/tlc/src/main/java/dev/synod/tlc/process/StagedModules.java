@@ -5,6 +5,7 @@ import dev.synod.files.TemporaryFiles;
 import dev.synod.spec.config.SourceText;
 import dev.synod.spec.library.BundledModules;
 import dev.synod.spec.source.ModuleText;
+import dev.synod.spec.source.WrittenColumns;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.ModuleScan;
@@ -33,6 +34,8 @@ final class StagedModules implements AutoCloseable {
 
     private final Map<String, Path> originals = new HashMap<>();
     private final List<Path> library;
+    private final WrittenColumns columns = new WrittenColumns();
+    private String parsing = "";
     private Path module;
     private @Nullable Path folder;
 
@@ -122,6 +125,8 @@ final class StagedModules implements AutoCloseable {
                 texts.put(file.getFileName().toString(), replacement);
                 originals.put(file.getFileName().toString(), file);
             });
+            String name = file.getFileName().toString();
+            columns.add(name.replaceFirst("\\.tla$", ""), bytes, texts.containsKey(name) ? texts.get(name) : SourceText.of(bytes));
         }
         if (!appended.isEmpty()) {
             appended.keySet().retainAll(reached(module, library));
@@ -144,6 +149,17 @@ final class StagedModules implements AutoCloseable {
         String copy = PARSING + folder + File.separator;
         Path original = folder != null && line.startsWith(copy) ? originals.get(line.substring(copy.length())) : null;
         return original == null ? line : PARSING + original;
+    }
+
+    /** Returns the same for the next line of a tool's output, and with the columns of the user's files. */
+    String asWritten(String line) {
+        if (line.startsWith(PARSING) && line.contains(EXTENSION)) {
+            String path = line.substring(PARSING.length(), line.lastIndexOf(EXTENSION));
+            parsing = path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf(File.separatorChar)) + 1);
+        } else if (line.startsWith("Semantic processing of module ")) {
+            parsing = "";
+        }
+        return columns.inOutput(original(line), parsing);
     }
 
     @Override

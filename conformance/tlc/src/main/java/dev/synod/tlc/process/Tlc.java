@@ -101,7 +101,7 @@ public class Tlc {
                 .within(run.timeLimit())
                 .leaving(run.diskReserve(), run.checkpoints().map(Checkpoints::folder).stream().toList());
         run.folder().ifPresent(process::in);
-        ToolProcess.Ending ending = process.run(line -> transcript.line(staged.original(line)));
+        ToolProcess.Ending ending = process.run(line -> transcript.line(staged.asWritten(line)));
         RunResult result = judge(run, transcript, ending, start, logFile);
         if (run.checkpoints().isPresent()) {
             CheckpointFolder.deleteIfFinished(run.checkpoints().get(), result.result());

@@ -27,9 +27,6 @@ import java.util.stream.Stream;
  */
 final class SourceFiles {
 
-    /** The parser takes a tab for as many columns as lead to the next multiple of this. */
-    private static final int TAB = 8;
-
     private final Path root;
     private final ModelConfig config;
     private final Optional<Path> manifest;
@@ -117,33 +114,28 @@ final class SourceFiles {
         if (location.beginLine() < 1 || location.endLine() > lines.size()) {
             return Optional.of(Place.of(file));
         }
-        return Optional.of(new Place(file, Optional.of(new Region(
-                location.beginLine(), character(lines.get(location.beginLine() - 1), location.beginColumn()),
-                location.endLine(), character(lines.get(location.endLine() - 1), location.endColumn()) + 1))));
+        return Optional.of(new Place(file, Optional.of(new Region(location.beginLine(), location.beginColumn(), location.endLine(),
+                location.endColumn() + 1))));
     }
 
-    /** Returns the line of a finding; the root module if its file is not known. */
+    /** Returns the range or the line of a finding; the root module if its file is not known. */
     Place place(Finding finding) {
         String named = finding.place().file();
         int line = finding.place().line();
         if (named.equals(config.place())) {
-            return line > 0 ? wholeLine(config.source(), line) : config(OptionalInt.empty());
+            return line > 0 ? range(config.source(), finding) : config(OptionalInt.empty());
         }
         return !named.endsWith(".tla") ? module()
                 : Stream.of(modules.getOrDefault(nameOf(Path.of(named)), root.resolveSibling(named)), Path.of(named))
-                        .filter(Files::isRegularFile).findFirst().map(file -> wholeLine(file, line)).orElse(module());
+                        .filter(Files::isRegularFile).findFirst().map(file -> range(file, finding)).orElse(module());
     }
 
-    /** Returns the character that stands in one of the parser's columns. */
-    private static int character(String line, int column) {
-        int at = 0;
-        for (int index = 0; index < line.length(); index++) {
-            at += line.charAt(index) == '\t' ? TAB - at % TAB : 1;
-            if (at >= column) {
-                return index + 1;
-            }
-        }
-        return line.length() + 1;
+    private static Place range(Path file, Finding finding) {
+        int line = finding.place().line();
+        // The configuration of a sibling is generated, so its columns are not those of a file.
+        return Optional.ofNullable(finding.place().end()).filter(end -> !file.toString().endsWith(".json"))
+                .map(end -> new Place(file, Optional.of(new Region(line, finding.place().column(), end.line(), end.column() + 1))))
+                .orElseGet(() -> wholeLine(file, line));
     }
 
     /**

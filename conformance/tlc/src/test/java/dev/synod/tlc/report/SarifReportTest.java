@@ -104,7 +104,7 @@ class SarifReportTest {
             JsonNode at = result.at("/locations/0/physicalLocation");
             String uri = at.at("/artifactLocation/uri").asText();
             JsonNode region = at.path("region");
-            places.put(result.at("/partialFingerprints/synodModel~1v1").asText(),
+            places.put(result.at("/partialFingerprints/synodModel~1v1").asText(result.get("ruleId").asText()),
                     uri.substring(uri.lastIndexOf('/') + 1) + ":" + region.path("startLine").asText() + ":"
                             + region.path("startColumn").asText() + "-" + region.path("endColumn").asText());
         }
@@ -114,6 +114,7 @@ class SarifReportTest {
                 "specs/CounterMissingConstant configuration-error", "CounterMissingConstant.cfg::-",
                 "specs/CounterNeverDown safety-failure", "Counter.tla:15:1-10",
                 "specs/ParseError parse-error", "ParseError.tla:4:17-18",
+                "syntax-error", "ParseError.tla:4:17-18",
                 "specs/Deadlock deadlock-failure", "Deadlock.tla:5:9-28",
                 "tabbed/Fine missing-failure", "manifest.json:7:12-29",
                 "tabbed/Tabbed safety-failure", "Tabbed.tla:10:2-7",
