@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class TraceLog implements Closeable {
     /** The most events that wait in memory, and in production also the most clock entries and ids. */
     private static final int MOST_KEPT = 100_000;
+    /** In production, the most bytes that the waiting events take, by {@link Content#size} and their clocks. */
+    private static final long MOST_BYTES = 32L << 20;
+    private static final int CLOCK_ENTRY_BYTES = 64;
     private static final long LINGER_NANOS = 5_000_000;
     /** How many milliseconds to wait at the end for steps that other threads have begun. */
     private static final int GRACE = 1_000;
@@ -47,6 +50,15 @@ final class TraceLog implements Closeable {
                     details.stutter(), details.time(), true, false));
         }
 
+        /** Estimates the memory that the values take by the length of their JSON. */
+        long size() {
+            long size = (long) args.length() + state.length();
+            for (EventDetails.Check check : details.checks()) {
+                size += ValueJson.text(check.value()).length();
+            }
+            return details.bindings().isEmpty() ? size : size + ValueJson.text(details.bindings()).length();
+        }
+
         /** Later stamps have counted the event, so it cannot be left out. It becomes a stuttering step. */
         Content discarded() {
             return new Content(action, "{}", "{}", new EventDetails(List.of(), Map.of(), false, true, details.time()));
@@ -60,6 +72,8 @@ final class TraceLog implements Closeable {
         private final String node;
         private Content content;
         private boolean reserved;
+        /** Counted only in production. */
+        private long bytes;
 
         private Slot(long n, String node, Stamp stamp, Content content, boolean reserved) {
             this.n = n;
@@ -88,6 +102,7 @@ final class TraceLog implements Closeable {
     private final Map<String, Integer> open = new TreeMap<>();
     private final Thread thread;
     private long clockEntries;
+    private long waitingBytes;
     private long logged;
     private long written;
     private boolean closed;
@@ -184,8 +199,9 @@ final class TraceLog implements Closeable {
     synchronized Slot append(String node, Content content, List<Stamp> before, boolean reserved) {
         if (whenStopped == null) {
             await(() -> waiting.size() >= MOST_KEPT && canWrite());
-        } else if (waiting.size() >= MOST_KEPT) {
-            stop(content.action + " was dropped, because " + MOST_KEPT + " events were waiting for the disk or for a reserved step");
+        } else if (waiting.size() >= MOST_KEPT || waitingBytes >= MOST_BYTES) {
+            stop(content.action + " was dropped, because " + waiting.size() + " events of " + (waitingBytes >> 20)
+                    + " MiB were waiting for the disk or for a reserved step");
         } else if (clockEntries >= MOST_KEPT || ids.size() >= MOST_KEPT) {
             stop(content.action + " was dropped, because the trace had " + MOST_KEPT + " ids or clock entries");
         }
@@ -197,6 +213,8 @@ final class TraceLog implements Closeable {
         clockEntries += clock.size();
         Slot slot = new Slot(++logged, node, new Stamp(clock), content, reserved);
         if (!stopped) {
+            slot.bytes = whenStopped == null ? 0 : content.size() + (long) CLOCK_ENTRY_BYTES * clock.size();
+            waitingBytes += slot.bytes;
             waiting.add(slot);
             if (waiting.size() == 1) {
                 notifyAll();
@@ -277,6 +295,7 @@ final class TraceLog implements Closeable {
         await(() -> !canWrite() && !closed);
         List<Slot> batch = new ArrayList<>();
         while (canWrite()) {
+            waitingBytes -= waiting.element().bytes;
             batch.add(waiting.remove());
         }
         notifyAll();

@@ -63,7 +63,11 @@ final class TraceOutput extends OutputStream {
 
     private static void replaceStart(RandomAccessFile file, int old, byte[] line) throws IOException {
         byte[] block = new byte[BLOCK];
-        for (long end = file.length(); end > old; end -= BLOCK) {
+        long size = file.length();
+        // If the disk is full, this fails before any event has moved. Readers skip empty lines.
+        file.seek(size);
+        file.writeBytes("\n".repeat(line.length - old));
+        for (long end = size; end > old; end -= BLOCK) {
             int length = (int) Math.min(BLOCK, end - old);
             file.seek(end - length);
             file.readFully(block, 0, length);
