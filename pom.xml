@@ -89,6 +89,9 @@
     <!-- Not 1.10: its makers attach conditions to its use that we do not meet. -->
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
+    <mockito.version>5.17.0</mockito.version>
+    <jacoco.version>0.8.13</jacoco.version>
+    <jmh.version>1.37</jmh.version>
     <archunit.version>1.5.1</archunit.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <java-sarif.version>2.0</java-sarif.version>

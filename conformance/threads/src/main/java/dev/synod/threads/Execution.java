@@ -63,6 +63,7 @@ public final class Execution {
 
     private @Nullable Callable<Object> replace(@Nullable Object receiver, @Nullable Object[] arguments, MethodCallInfo call) {
         String method = call.getMethodSignature().getName();
+        OrdinaryCode.instrumentIfMockito(receiver);
         if (OrdinaryCode.mayCallAtomic(receiver, arguments)) {
             managed.switchPoint(call.getCodeLocation());
         }

@@ -10,6 +10,7 @@ public final class ExtraClasses {
     private static final String[] INSTRUMENTED = {"java.lang.AbstractStringBuilder", "java.lang.StringBuilder", "java.lang.StringBuffer",
         "java.text.", "java.io.ByteArray", "java.io.CharArray", "java.io.StringReader", "java.io.StringWriter", "java.nio.Buffer",
         "java.nio.Heap", "java.nio.Direct", "java.nio.ByteBuffer", "it.unimi.dsi.fastutil.", "org.apache.commons.lang."};
+    static final String MOCK_ADVICE = "org.mockito.internal.creation.bytebuddy.MockMethodAdvice";
     /** Those that call nothing of the program, whose own switch points would be lost. */
     private static final Set<String> BULK_OPERATIONS = Set.of("arraycopy", "clone", "copyOf", "copyOfRange", "fill");
 
@@ -23,7 +24,8 @@ public final class ExtraClasses {
                 return true;
             }
         }
-        return byLincheck;
+        // Mockito makes Object.equals call these. Once redefined, they would fetch JaCoCo's probes again, which calls Object.equals.
+        return byLincheck && !type.startsWith(MOCK_ADVICE) && !type.startsWith("org.mockito.internal.util.concurrent.");
     }
 
     /**
@@ -31,6 +33,14 @@ public final class ExtraClasses {
      * that they call have their own switch points. {@link LincheckPatch} inserts the call.
      */
     public static TransformationConfiguration trackedIn(TransformationConfiguration byLincheck, String type, String method) {
+        if (method.equals(CoverageProbes.INITIALIZER)) {
+            TransformationConfiguration ignored = new TransformationConfiguration();
+            ignored.setWrapInIgnoredSection(true);
+            return ignored;
+        }
+        if (OrdinaryCode.isMockito(type)) {
+            byLincheck.setTrackRegularFieldReads(false);
+        }
         if (method.equals("<init>") && byLincheck.getTrackObjectCreations() && !type.startsWith("java.") && !type.startsWith("kotlin")) {
             // Lincheck sees only the fields that a constructor accesses, so it would miss a race on an atomic variable there.
             byLincheck.setTrackMethodCalls(true);

@@ -15,6 +15,7 @@ import org.jetbrains.kotlinx.lincheck.strategy.ThreadScheduler;
 import org.jetbrains.kotlinx.lincheck.strategy.managed.ManagedThreadScheduler;
 import org.jetbrains.kotlinx.lincheck.strategy.managed.modelchecking.LocalObjectManager;
 import org.jetbrains.lincheck.jvm.agent.LincheckClassFileTransformer;
+import org.jetbrains.lincheck.jvm.agent.LincheckClassVisitor;
 import org.jetbrains.lincheck.jvm.agent.LincheckInstrumentation;
 import org.jetbrains.lincheck.jvm.agent.ModelCheckingDefaultTransformationProfile;
 import org.jetbrains.lincheck.jvm.agent.transformers.WaitNotifyTransformer;
@@ -64,6 +65,7 @@ final class LincheckPatch implements ClassFileTransformer {
             new Edit(ThreadScheduler.class, "abortOtherThreads", null, Turns.class, "wakeAll"),
             new Edit(ModelCheckingDefaultTransformationProfile.class, "shouldTransform", null, ExtraClasses.class, "isInstrumented"),
             new Edit(ModelCheckingDefaultTransformationProfile.class, "getMethodConfiguration", null, ExtraClasses.class, "trackedIn"),
+            new Edit(LincheckClassVisitor.class, "visitMethod", null, CoverageProbes.class, "around"),
             new Edit(Logger.class, "write", "write(Ljava/lang/String;)V", Uninstrumented.class, "log"),
             new Edit(ExecutionClassLoader.class, "loadClass", "loadClass(Ljava/lang/String;)", OwnClasses.class, "forGeneratedCode"),
             new Edit(ClassCache.class, "forName", "forName(", OwnClasses.class, "forProgram"),
@@ -71,6 +73,7 @@ final class LincheckPatch implements ClassFileTransformer {
             new Edit(LincheckInstrumentation.class, "canRetransformClass", null, OwnClasses.class, "isRetransformed"),
             new Edit(LocalObjectManager.class, "markObjectNonLocal", "isJavaLambdaClass(", ExtraClasses.class, "sharesItsFields"),
             new Edit(Managed.TYPE, "onMethodCall", "getDeterministicMethodDescriptorOrNull(", Execution.class, "onCall"),
+            new Edit(Managed.TYPE, "methodAnalysisSectionType", "areEqual(", OrdinaryCode.class, "isSame"),
             new Edit(UnsafeHolderKt.class, "readFieldSafely", "setAccessible(", OrdinaryCode.class, "setAccessible"),
             new Edit(Managed.TYPE, "availableThreads", null, Execution.class, "available"),
             new Edit(Managed.TYPE, "chooseThreadSwitch", "chooseThread(", Execution.class, "choose").with(2),

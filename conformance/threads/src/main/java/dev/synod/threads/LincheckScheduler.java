@@ -107,10 +107,10 @@ public final class LincheckScheduler implements Scheduler {
     private static ManagedCTestConfiguration configuration(boolean patient) {
         ModelCheckingOptions options = new ModelCheckingOptions().addGuarantee(
                 ManagedStrategyGuaranteeKt.forClasses(LincheckScheduler::isRecorder).allMethods().ignore())
-                .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(OrdinaryCode::isIgnored).allMethods().ignore())
                 .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(ExtraClasses::hasBulkOperations).methods(ExtraClasses::isBulkOperation)
                         .treatAsAtomic())
                 .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(ExtraClasses::accessesMemory).allMethods().treatAsAtomic());
+        OrdinaryCode.ignored().forEach(options::addGuarantee);
         return (patient ? options.loopBound(PATIENT_LOOPS).recursionBound(PATIENT_RECURSION) : options)
                 .createTestConfigurations(Subject.class);
     }

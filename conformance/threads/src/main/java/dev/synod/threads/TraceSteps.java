@@ -80,6 +80,7 @@ final class TraceSteps {
         TracePoint entry = entries.get(point);
         String place = point.getStackTraceElement().getClassName().replace('/', '.');
         if (point.getClass().getSimpleName().startsWith("Loop") || place.startsWith("dev.synod.threads.") && place.endsWith("Subject")
+                || OrdinaryCode.isMockito(place)
                 || place.startsWith("java.") && (entry == null || !interrupted.contains(entry) || place.contains(".locks."))) {
             return false;
         } else if (point instanceof MethodCallTracePoint call) {
