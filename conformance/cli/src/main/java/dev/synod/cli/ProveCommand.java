@@ -262,7 +262,7 @@ final class ProveCommand implements Callable<Integer> {
         out.flush();
         // With these options something else is proved than the module states.
         if (without.isEmpty() && bounds.isEmpty() && (invariant.equals("Invariant") || result.isProved())) {
-            attempt.outline(Outlines.of(result));
+            attempt.outline(Outlines.of(result, module));
             attempt.record(recorded(verdict(result)));
         }
         return verdict(result);

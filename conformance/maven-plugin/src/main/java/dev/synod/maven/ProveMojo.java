@@ -111,7 +111,7 @@ public final class ProveMojo extends AbstractModulesMojo {
         Prover prover = (kernelOnly ? new Prover().kernelOnly() : new Prover()).remembering(known);
         InductionResult result = Obligations.prove(timeLimit().map(prover::within).orElse(prover), module, library(List.of(module)),
                 each -> { });
-        attempt.outline(Outlines.of(result));
+        attempt.outline(Outlines.of(result, module));
         if (result.isProved()) {
             result.findings().forEach(warning -> getLog().warn(warning.toString()));
         }

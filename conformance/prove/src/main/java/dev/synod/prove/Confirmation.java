@@ -244,7 +244,8 @@ final class Confirmation {
     }
 
     static Stream<String> assumptions(InvarianceClaim claim) {
-        return claim.leaf().facts().stream().map(Fact::source).filter(Objects::nonNull).map(Fact.Source::name);
+        return claim.leaf().facts().stream().map(Fact::source).filter(Objects::nonNull)
+                .filter(source -> source.kind() == Fact.Kind.ASSUMPTION).map(Fact.Source::name);
     }
 
     /** Returns a result that relies only on the solver, which every result names first. */

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Proves invariants and properties of specifications by induction, for any number of processes.
@@ -157,7 +158,13 @@ public final class Prover {
             refused.forEach(each);
             return InductionResult.of(specification.root(), refused);
         }
+        InductionResult lemmas = new LemmaProofs(specification, module, library, cache, limit).check(each);
+        if (!lemmas.isProved()) {
+            return lemmas.withRests(List.of()).afterFindings(findings);
+        }
         InductionResult result = prove(specification, module, library, refuting, each);
+        result = result.withObligations(Stream.concat(lemmas.obligations().stream(), result.obligations().stream()).toList())
+                .plusRests(result.rests().isEmpty() ? List.of() : lemmas.rests());
         List<String> ignored = IgnoredModules.of(specification.resolved(), module, library);
         List<Finding> failing = refuting && result.isProved() && replaced.isEmpty() && without.isEmpty()
                 ? OwnModels.failures(specification.resolved(), module, library) : List.of();
@@ -424,6 +431,9 @@ public final class Prover {
         try {
             FlatModule specification = checked(module, library, Map.of());
             ProofChecks.of(specification.resolved(), module, library, false).forEach(warning -> why.accept(warning.toString()));
+            if (!new LemmaProofs(specification, module, library, cache, limit).check(lemma -> lemma.story().forEach(why)).isProved()) {
+                return new Suggestion(List.of(), 0, 0, List.of(), Optional.empty());
+            }
             return new Suggesting(specification, module, library, limit, why).suggest(invariant, without);
         } catch (UntranslatableException e) {
             throw untranslatable(module, e);

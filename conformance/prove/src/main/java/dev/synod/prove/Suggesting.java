@@ -17,6 +17,7 @@ import dev.synod.prove.instance.Kinds;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.instance.Sample;
 import dev.synod.prove.logic.Deadline;
+import dev.synod.prove.obligations.ConstantLemmas;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.reports.Unconfirmed;
@@ -342,6 +343,8 @@ final class Suggesting {
 
     private void write(Path file, List<String> conjuncts) {
         StringBuilder text = new StringBuilder("---- MODULE " + NAME + " ----\nEXTENDS " + specification.root() + "\n");
+        ConstantLemmas.cited(specification.resolved()).stream().flatMap(lemma -> Stream.ofNullable(lemma.name()))
+                .forEach(lemma -> text.append("USE ").append(lemma.name()).append("\n"));
         List<String> names = IntStream.range(0, conjuncts.size()).mapToObj(i -> name(conjuncts, i)).toList();
         IntStream.range(0, names.size()).filter(i -> names.get(i).startsWith(NAME))
                 .forEach(i -> text.append(names.get(i)).append(" ==\n").append(conjuncts.get(i).indent(2)));

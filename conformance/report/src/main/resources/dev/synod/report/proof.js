@@ -12,7 +12,8 @@ function AlgorithmProofs({ algorithm }) {
 }
 
 function ProofSteps({ steps, module }) {
-  return h("ol", { class: "proof-steps" }, steps.map((step, i) => h("li", { key: i }, h(ProofStep, { step, module }))));
+  return h("ol", { class: "proof-steps" }, steps.map((step, i) => h("li", { key: i },
+    step.comment ? h("p", { class: "note" }, step.comment) : null, h(ProofStep, { step, module }))));
 }
 
 /** A step that is not proved starts unfolded, so that every failure is in view. */

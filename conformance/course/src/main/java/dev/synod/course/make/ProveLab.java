@@ -3,6 +3,7 @@ package dev.synod.course.make;
 import dev.synod.course.lab.Lab;
 import dev.synod.course.submission.SpecificationProcess;
 import dev.synod.prove.language.ProofChecker;
+import dev.synod.prove.obligations.ConstantLemmas;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
@@ -110,6 +111,9 @@ public final class ProveLab {
         Stream.concat(proof.constants().stream(), proof.variables().stream()).forEach(declared -> give(declared.position()));
         proof.statements().stream().filter(step -> isOwn(step.position()) && (!written || step.claim() instanceof Step.Assume))
                 .forEach(this::read);
+        if (!written) {
+            assumeLemmas();
+        }
         Optional<WrittenInvariance> main = WrittenInvariance.last(proof).filter(any -> written);
         main.map(WrittenInvariance::theorem).ifPresent(this::read);
         List<String> lemmas = (written ? main.flatMap(WrittenInvariance::invariant) : proof.definition("Invariant")).map(this::lemmas)
@@ -143,6 +147,28 @@ public final class ProveLab {
         draft.file(Lab.STARTER + "/" + file, module(SOLUTION, starter(lemmas)));
         draft.file(Lab.HANDOUT, handout(folder, lemmas));
         return draft;
+    }
+
+    /** The lemmas about constants are no part of the task. The cited ones become assumptions, and all proofs of them are left out. */
+    private void assumeLemmas() {
+        List<Step> cited = ConstantLemmas.cited(proof);
+        List<Step> lemmas = ConstantLemmas.written(proof);
+        for (Step step : proof.statements()) {
+            if (isOwn(step.position()) && (lemmas.contains(step) || step.claim() instanceof Step.Use)) {
+                Position whole = step.position();
+                Step.Proof steps = step.proof();
+                int from = new Comments(proof, proof.name()).firstLine(whole) - 1;
+                if (cited.contains(step) && step.claim() instanceof Step.Assert claim && !(claim.statement() instanceof Expr.Sequent)) {
+                    Position statement = claim.statement().position();
+                    give(claim.statement());
+                    given.set(from, statement.endLine());
+                    from = statement.endLine();
+                    lines.set(from - 1, lines.get(from - 1).substring(0, statement.endColumn()));
+                    lines.set(whole.line() - 1, lines.get(whole.line() - 1).replaceFirst("[A-Z]+", "ASSUME"));
+                }
+                IntStream.range(from, (steps == null ? whole : steps.position()).endLine()).forEach(i -> lines.set(i, ""));
+            }
+        }
     }
 
     /** Returns the first named conjuncts of an invariant that depend on the state. At least half are left for students to find. */

@@ -1,6 +1,8 @@
 package dev.synod.prove.language;
 
 import dev.synod.files.OutputFile;
+import dev.synod.prove.backends.Backends;
+import dev.synod.prove.backends.EarlyEnd;
 import dev.synod.prove.counterexamples.leaves.Refuter;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.entailment.Sorted;
@@ -173,7 +175,7 @@ final class ModuleProofs {
                 return result.apply(failed(leaf, known), known.lines());
             }
             Backends.Basis basis = backends.prove(leaf, settings.export() == null ? null : scripts -> export(leaf, scripts),
-                    new EarlyEnd(diagnosis::isUnprovable, settings.diagnosis()));
+                    new EarlyEnd(diagnosis, settings.diagnosis()));
             if (basis == Backends.Basis.NONE) {
                 Diagnosis.Result failure = diagnosis.explain(backends.timedOut(leaf));
                 if (session != null) {

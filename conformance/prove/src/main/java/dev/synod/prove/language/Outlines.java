@@ -2,6 +2,7 @@ package dev.synod.prove.language;
 
 import dev.synod.prove.reports.Outline;
 import dev.synod.prove.reports.Outline.Status;
+import dev.synod.prove.reports.ProofComments;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
@@ -10,6 +11,10 @@ import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import dev.synod.tlc.TlaSource;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -27,7 +32,8 @@ public final class Outlines {
     }
 
     /** Returns the obligations of an automatic proof, grouped by conjunct or property. */
-    public static List<Outline> of(InductionResult result) {
+    public static List<Outline> of(InductionResult result, Path module) throws IOException {
+        ProofComments comments = new ProofComments(new String(Files.readAllBytes(module), StandardCharsets.UTF_8));
         Map<String, List<Outline>> groups = new LinkedHashMap<>();
         for (Judgement each : result.obligations()) {
             Status status = switch (each.status()) {
@@ -36,50 +42,57 @@ public final class Outlines {
                 default -> Status.OPEN;
             };
             groups.computeIfAbsent(each.goal().isEmpty() ? "The specification" : each.goal(), goal -> new ArrayList<>())
-                    .add(new Outline(each.name(), 0, status, each.story().stream().skip(1).toList(), List.of()));
+                    .add(new Outline(each.name(), "", 0, status, each.story().stream().skip(1).toList(), List.of()));
         }
         List<Outline> all = new ArrayList<>();
-        groups.forEach((goal, steps) -> all.add(new Outline(goal, 0, worst(steps.stream().map(Outline::status)), List.of(), steps)));
+        groups.forEach((goal, steps) -> all.add(new Outline(goal, comments.of(goal), 0, worst(steps.stream().map(Outline::status)),
+                List.of(), steps)));
         if (!result.findingsAndNotes().isEmpty()) {
-            all.add(new Outline("Notes", 0, Status.NONE, result.findingsAndNotes(), List.of()));
+            all.add(new Outline("Notes", "", 0, Status.NONE, result.findingsAndNotes(), List.of()));
         }
         return all;
     }
 
     /** Returns the outline of a written theorem, whose leaves all have their obligation as their story. */
     static Outline of(ResolvedSpec spec, CheckedTheorem theorem, ProofSession session) {
+        ProofComments comments = new ProofComments(String.join("\n", spec.sources().getOrDefault(spec.name(), List.of())));
         Outline whole = spec.statements().stream().filter(unit -> !(unit.claim() instanceof Step.Assume))
                 .filter(unit -> theorem.leaves().stream().anyMatch(leaf -> contains(unit, leaf))).findFirst()
-                .map(unit -> step(spec, unit, theorem.leaves(), session))
-                .orElseGet(() -> node(theorem.name(), 0, theorem.leaves(), List.of(), session));
+                .map(unit -> step(spec, comments, unit, theorem.leaves(), session))
+                .orElseGet(() -> node(theorem.name(), "", 0, theorem.leaves(), List.of(), session));
         if (theorem.upTo().isEmpty()) {
-            return !session.isUnconfirmed(theorem.name()) ? whole : new Outline(whole.text(), whole.line(),
+            return !session.isUnconfirmed(theorem.name()) ? whole : new Outline(whole.text(), whole.comment(), whole.line(),
                     worst(Stream.of(whole.status(), Status.UNCONFIRMED)), whole.details(), whole.steps());
         }
         List<String> details = new ArrayList<>(whole.details());
         details.add("It relies on unproved statements: " + String.join(", ", new TreeSet<>(theorem.upTo())));
-        return new Outline(whole.text(), whole.line(), worst(Stream.of(whole.status(), Status.CONDITIONAL)), details, whole.steps());
+        return new Outline(whole.text(), whole.comment(), whole.line(), worst(Stream.of(whole.status(), Status.CONDITIONAL)),
+                details, whole.steps());
     }
 
-    private static Outline step(ResolvedSpec spec, Step step, List<CheckedLeaf> leaves, ProofSession session) {
+    private static Outline step(ResolvedSpec spec, ProofComments comments, Step step, List<CheckedLeaf> leaves, ProofSession session) {
         List<CheckedLeaf> own = new ArrayList<>(leaves);
         List<Outline> below = new ArrayList<>();
         Position at = step.position();
+        int last = at.endLine();
         if (step.proof() instanceof Step.Steps proof) {
             for (Step inner : proof.steps()) {
-                below.add(step(spec, inner, own.stream().filter(leaf -> contains(inner, leaf)).toList(), session));
+                below.add(step(spec, comments, inner, own.stream().filter(leaf -> contains(inner, leaf)).toList(), session));
                 own.removeIf(leaf -> contains(inner, leaf));
             }
             at = new Position(at.module(), at.line(), at.column(), proof.position().line(), proof.position().column() - 1);
+            last = Math.max(at.line(), proof.position().line() - 1);
         }
         String text = (" ".repeat(Math.max(0, at.column() - 1)) + TlaSource.withoutComments(spec.text(at))).stripTrailing().stripIndent();
         text = text.lines().filter(line -> !line.isBlank()).collect(Collectors.joining("\n"));
-        return node(text.strip().startsWith("<") ? text : (step.label() + " " + text).strip(), at.line(), own, below, session);
+        return node(text.strip().startsWith("<") ? text : (step.label() + " " + text).strip(),
+                comments.of(at.line(), last), at.line(), own, below, session);
     }
 
-    private static Outline node(String text, int line, List<CheckedLeaf> leaves, List<Outline> steps, ProofSession session) {
+    private static Outline node(String text, String comment, int line, List<CheckedLeaf> leaves, List<Outline> steps,
+            ProofSession session) {
         Stream<Status> own = leaves.stream().map(leaf -> status(leaf, session));
-        return new Outline(text, line, worst(Stream.concat(own, steps.stream().map(Outline::status))),
+        return new Outline(text, comment, line, worst(Stream.concat(own, steps.stream().map(Outline::status))),
                 leaves.stream().flatMap(leaf -> leaf.story().stream()).toList(), steps);
     }
 

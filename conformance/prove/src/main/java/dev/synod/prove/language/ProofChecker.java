@@ -1,5 +1,6 @@
 package dev.synod.prove.language;
 
+import dev.synod.prove.backends.Backends;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.search.Search;
 import dev.synod.spec.sany.ProofReader;
@@ -47,12 +48,12 @@ public final class ProofChecker {
     /** Returns a checker like this one that counts as proved only what the kernel has checked, and does not trust the sorted encoding. */
     public ProofChecker kernelOnly() {
         return new ProofChecker(new ModuleProofs.Settings(settings.cache(), settings.limit(), settings.diagnosis(), settings.export(),
-                new Backends.Portfolio(Search.Attempt.ALL, false)));
+                Backends.Portfolio.KERNEL));
     }
 
     /**
      * Returns whether a module has proofs of its own. Beside a theorem {@code Spec => []P}, proofs that name facts and no definitions
-     * are hints for automatic induction.
+     * are hints for automatic induction, which also checks the proofs of lemmas about constants.
      *
      * @param module  its file
      * @param library folders with other modules

@@ -3,6 +3,7 @@ package dev.synod.prove.language;
 import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
+import dev.synod.spec.Origin;
 import dev.synod.spec.Proof;
 import dev.synod.spec.Specification;
 import dev.synod.spec.Unit;
@@ -17,10 +18,28 @@ final class ProofModules {
     }
 
     static boolean hasWrittenProofs(Specification specification) {
-        List<Proof> proofs = specification.module().units(Unit.Theorem.class).flatMap(t -> t.proof().stream()).toList();
-        return proofs.stream().anyMatch(p -> !(p instanceof Proof.By by) || !by.evidence().definitions().isEmpty()
-                || !by.evidence().definitionModules().isEmpty())
-                || !proofs.isEmpty() && !mayBeHints(specification);
+        List<Unit.Theorem> proved = specification.module().units(Unit.Theorem.class).filter(t -> t.proof().isPresent()).toList();
+        List<Unit.Theorem> written = proved.stream().filter(t -> !(t.proof().get() instanceof Proof.By by) || unfolds(by.evidence())).toList();
+        return written.isEmpty() ? !proved.isEmpty() && !mayBeHints(specification) : !areLemmasOfAnInduction(written, specification);
+    }
+
+    private static boolean unfolds(Proof.Evidence evidence) {
+        return !evidence.definitions().isEmpty() || !evidence.definitionModules().isEmpty();
+    }
+
+    /** They are if they are about constants, and the module has an invariant and a theorem {@code Spec => []P} that cannot be a leaf. */
+    private static boolean areLemmasOfAnInduction(List<Unit.Theorem> written, Specification specification) {
+        List<Unit.Theorem> invariance = specification.module().units(Unit.Theorem.class).filter(ProofModules::statesInvariance).toList();
+        boolean mayBeLeaves = specification.module().units(Unit.Use.class).anyMatch(use -> unfolds(use.evidence()))
+                || invariance.stream().flatMap(theorem -> theorem.proof().stream()).anyMatch(ProofModules::citesTemporalLogic);
+        return written.stream().allMatch(theorem -> theorem.statement().origin().level() == Origin.Level.CONSTANT)
+                && !invariance.isEmpty() && specification.find(specification.root(), ProofModule.INVARIANT).isPresent()
+                && (!mayBeLeaves || invariance.stream().allMatch(theorem -> theorem.proof().isEmpty()));
+    }
+
+    private static boolean citesTemporalLogic(Proof proof) {
+        return proof instanceof Proof.By by && by.evidence().facts().stream()
+                .anyMatch(fact -> fact instanceof Formula.Apply apply && apply.operator().symbol().matches("PTL|LS4T?"));
     }
 
     /** Hints need a theorem {@code Spec => []P}. One of another module counts only if there is an invariant to prove it with. */

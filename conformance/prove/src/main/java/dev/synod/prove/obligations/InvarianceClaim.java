@@ -8,6 +8,7 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
 import dev.synod.spec.resolved.Symbol;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The temporal theorems of a module for automatic induction, as one leaf. Its facts are the module's assumptions.
+ * The temporal theorems of a module for automatic induction, as one leaf. Its facts are the module's assumptions and cited lemmas.
  *
  * @param invariant the name of the module's invariant, which the leaf may unfold
  */
@@ -33,13 +34,15 @@ public record InvarianceClaim(Leaf leaf, Term invariant) {
         List<Term> theorems = new ArrayList<>();
         Set<Name> definitions = new HashSet<>();
         collect(statements.defined(), definitions);
+        List<Position> cited = ConstantLemmas.cited(spec).stream().map(Step::position).toList();
         for (Fact fact : statements.scope().facts()) {
             Fact.Kind kind = fact.source() == null ? Fact.Kind.THEOREM : fact.source().kind();
             Term formula = fact.formula();
             if (kind == Fact.Kind.THEOREM && (formula == null || isInvariance(formula)
                     || formula.level() == Level.TEMPORAL && fact.position().module().equals(spec.name()))) {
                 theorems.add(formula == null ? Terms.FALSE : formula);
-            } else if (kind == Fact.Kind.ASSUMPTION && formula != null) {
+            } else if (formula != null && (kind == Fact.Kind.ASSUMPTION || cited.contains(fact.position()) && formula.isRigid()
+                    && !formula.has(part -> part.is(Op.SCHEMA)))) {
                 facts.add(fact);
                 collect(formula, definitions);
             }

@@ -15,6 +15,7 @@ import dev.synod.prove.temporal.Temporal;
 import dev.synod.spec.ModulePrinter;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.time.Duration;
@@ -44,6 +45,8 @@ public final class Diagnosis {
     private static final int ROUNDS = 6;
     /** The time for an attempt in the first search for a repair. */
     private static final Duration BRIEF = Duration.ofMillis(400);
+    /** That for an attempt with a bundled theorem, before the search for a counterexample. */
+    private static final Duration GLANCE = Duration.ofMillis(60);
     private static final int WIDTH = 100;
     private static final int LINES = 12;
 
@@ -62,6 +65,10 @@ public final class Diagnosis {
     private Refuter.@Nullable Refutation early;
     /** Whether the leaf is known to follow from its facts, with further definitions. */
     private boolean valid;
+    /** Whether the search has ended early for lack of a citation. */
+    private boolean lacking;
+    /** A repair that was found while the search was under way. */
+    private Repairs.@Nullable Repair citation;
 
     /** Whether a counterexample was confirmed, the lines of the report, and what would repair the leaf. */
     public record Result(boolean refuted, List<String> lines, Optional<Addition> repair) {
@@ -91,9 +98,27 @@ public final class Diagnosis {
                 return unfolding.get().definitions().stream().flatMap(name -> OtherMeanings.of(leaf, name))
                         .anyMatch(other -> refuter.refute(other).isPresent());
             }
-            early = refuter.refute(leaf).orElse(null);
+            // The search for a counterexample to a true claim takes all its time.
+            citation = fromLibrary(new Repairs(leaf, GLANCE, true), Collections.min(List.of(BRIEF, time.dividedBy(4)))).orElse(null);
+            early = citation != null ? null : refuter.refute(leaf).orElse(null);
             return early != null;
         }, false);
+    }
+
+    /**
+     * Returns whether it is shown within a limit that the leaf lacks something that is opaque to the solver: a premise of a temporal
+     * argument, or a bundled theorem. That takes a proof of the repaired leaf, or a goal about a bundled operator whose theorems are not in
+     * scope.
+     *
+     * @param ground whether the leaf has no bound variable, without which the latter is not enough
+     */
+    public boolean lacksACitation(Duration time, boolean ground) {
+        if (citation == null && !valid) {
+            Repairs search = new Repairs(leaf, BRIEF, true);
+            citation = (leaf.goal().level() == Level.TEMPORAL ? repair(search, time) : fromLibrary(search, time)).orElse(null);
+        }
+        lacking = citation != null || ground && !valid && new BundledLemmas(leaf).advice(spec).isPresent();
+        return lacking;
     }
 
     /** Returns the report for a leaf that cannot be checked. */
@@ -160,7 +185,8 @@ public final class Diagnosis {
      */
     public Result explain(boolean timedOut) {
         // A counterexample has only one step. A fact of an instance is weakened by assumptions that the proof may take for granted.
-        if (!limit.isZero() && !valid && !leaf.isTemporal() && leaf.facts().stream().noneMatch(fact -> fact.label().contains("!"))) {
+        if (!limit.isZero() && !valid && !lacking && citation == null && !leaf.isTemporal()
+                && leaf.facts().stream().noneMatch(fact -> fact.label().contains("!"))) {
             Deadline.within(limit.dividedBy(2), this::refute, false);
         }
         Optional<Addition> repair = excluded && !limit.isZero() ? repair() : Optional.empty();
@@ -241,7 +267,8 @@ public final class Diagnosis {
 
     /** Most repairs take no longer than the corrected leaf, so brief attempts come first. */
     private Optional<Addition> repair() {
-        return repair(briefly, limit.dividedBy(2)).or(() -> repair(repairs, limit))
+        return Optional.ofNullable(citation).or(() -> repair(briefly, limit.dividedBy(2)))
+                .or(() -> lacking ? Optional.empty() : repair(repairs, limit))
                 .map(repair -> new Addition(repair.facts().stream().map(this::called).distinct().toList(),
                         repair.definitions().stream().map(Name::toString).sorted().toList()));
     }
@@ -249,8 +276,12 @@ public final class Diagnosis {
     private Optional<Repairs.Repair> repair(Repairs search, Duration time) {
         List<Fact> steps = uncited().filter(fact -> fact.source() == null).toList();
         Optional<Repairs.Repair> found = search.smallest(List.of(List.copyOf(missing), steps, uncited().toList()), time.dividedBy(2));
-        return found.isPresent() || counterexample != null ? found
-                : search.smallest(Deadline.within(time.dividedBy(8), () -> LibraryRules.candidates(leaf), List.of()), time.dividedBy(3));
+        return found.isPresent() || counterexample != null ? found : fromLibrary(search, time.dividedBy(2));
+    }
+
+    private Optional<Repairs.Repair> fromLibrary(Repairs search, Duration time) {
+        List<List<Fact>> candidates = Deadline.within(time.dividedBy(4), () -> LibraryRules.candidates(leaf), List.of());
+        return search.smallest(candidates, time.multipliedBy(3).dividedBy(4));
     }
 
     private String called(Fact fact) {

@@ -7,11 +7,12 @@ import org.jspecify.annotations.NullMarked;
  * A theorem, step or obligation with its result. The components are the keys of the recorded JSON.
  *
  * @param text    the statement as it is written
+ * @param comment the comments above and in it; empty if there are none
  * @param line    its line in the module; 0 if it has none
  * @param details the obligation and, if it is not proved, the counterexample and advice
  */
 @NullMarked
-public record Outline(String text, int line, Status status, List<String> details, List<Outline> steps) {
+public record Outline(String text, String comment, int line, Status status, List<String> details, List<Outline> steps) {
     /** The results, the worst first. A step has the worst of those below it. */
     public enum Status {
         /** There is a counterexample. */

@@ -303,6 +303,20 @@ public final class Search {
         return alternatives.stream().allMatch(Task::isSaturated);
     }
 
+    /**
+     * Returns whether the search is saturated, and the search for a model has failed too: in two rounds, or in one if there is no
+     * quantifier to instantiate.
+     */
+    public boolean isStuck() {
+        return isSaturated() && (isGround() || slice.compareTo(FIRST.multipliedBy(GROWTH)) > 0);
+    }
+
+    /** Returns whether no fact and no goal has a bound variable. */
+    public boolean isGround() {
+        return alternatives.stream().flatMap(task -> Stream.concat(task.goal.facts().stream(), Stream.of(task.goal.conclusion())))
+                .noneMatch(formula -> formula.has(part -> part.is(Op.BOUND)));
+    }
+
     /** Searches until it succeeds, has nothing left to try, or the current {@link Deadline} ends it. It can be resumed. */
     public boolean prove() {
         return prove(() -> false);

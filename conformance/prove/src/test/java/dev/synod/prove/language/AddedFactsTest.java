@@ -2,11 +2,11 @@ package dev.synod.prove.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.prove.backends.Backends.Portfolio;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.entailment.Sorted;
 import dev.synod.prove.entailment.Translation;
 import dev.synod.prove.instance.AddedFacts;
-import dev.synod.prove.language.Backends.Portfolio;
 import dev.synod.prove.obligations.Walk;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.search.Solving;

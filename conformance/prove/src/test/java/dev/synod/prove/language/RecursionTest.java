@@ -3,6 +3,7 @@ package dev.synod.prove.language;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.prove.ProofVerdict;
+import dev.synod.prove.backends.Backends;
 import dev.synod.prove.kernel.LeafProof;
 import dev.synod.prove.obligations.Leaf;
 import dev.synod.prove.obligations.Walk;

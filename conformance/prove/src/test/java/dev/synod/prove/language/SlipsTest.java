@@ -24,6 +24,7 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,6 +84,51 @@ class SlipsTest {
     @Test
     void aDefinitionThatOnlyHelpsDoesNot() throws IOException {
         assertThat(isUnprovable("CONSTANT S Big == S # {} THEOREM ASSUME Big, ~Big \\/ S = {1} PROVE 1 \\in S OBVIOUS")).isFalse();
+    }
+
+    /** With a limit of an hour, only a search that ends early lets the test end. */
+    @Tag("sweep")
+    @Timeout(120)
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            Spec => []Inv BY Start, PTL DEF Spec;         It follows if you add: BY Step
+            Spec => []Inv BY Start, Step, PTL;            It follows if you add: DEF Spec
+            SumSet({}) = 0 OBVIOUS;                       It follows if you add: BY SumSetEmpty
+            \\A n \\in Nat : P(n) BY Base, Successor;      It follows if you add: BY NatInduction
+            """)
+    void aForgottenPremiseOrBundledTheoremEndsTheSearch(String theorem, String advice) throws IOException {
+        CheckedProof proof = check(module("""
+                EXTENDS Integers, TLAPS, NaturalsInduction, FiniteSetsExtTheorems
+                CONSTANT P(_)
+                ASSUME Base == P(0)
+                ASSUME Successor == \\A n \\in Nat : P(n) => P(n + 1)
+                VARIABLE x
+                Init == x = 0
+                Next == x' = x + 1
+                Spec == Init /\\ [][Next]_x
+                Inv == x \\in Nat
+                LEMMA Start == Init => Inv BY DEF Init, Inv
+                LEMMA Step == Inv /\\ [Next]_x => Inv' BY DEF Inv, Next
+                THEOREM\s""" + theorem), Duration.ofHours(1));
+
+        CheckedLeaf leaf = proof.theorems().get(2).leaves().get(0);
+        assertThat(leaf.story()).contains(advice);
+        assertThat(session.edit(leaf.place())).isPresent();
+    }
+
+    @Test
+    void aTemporalLeafThatTheSolverCompletesIsStillProved() throws IOException {
+        CheckedProof proof = check(module("""
+                EXTENDS Integers
+                VARIABLE x
+                Spec == x = 0 /\\ [][x' = x + 1]_x
+                Inv == x \\in Nat
+                THEOREM Spec => []Inv
+                <1>1. Inv /\\ [x' = x + 1]_x => Inv' BY DEF Inv
+                <1> QED BY DEF Spec, Inv
+                """), LIMIT);
+
+        assertThat(proof.verdict()).isEqualTo(ProofVerdict.PROVED);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.prove.BundledProofs;
 import dev.synod.prove.ProofVerdict;
+import dev.synod.prove.backends.Backends;
 import dev.synod.prove.language.CheckedLeaf.Standing;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -239,9 +239,15 @@ public final class Induction {
         private void assume() {
             Map<Formula, String> all = new LinkedHashMap<>();
             specification.assumptions().forEach(a -> parts(a.formula(), a.named().orElse("ASSUME " + a.origin()), all));
+            proof.cited().forEach(lemma -> parts(lemma.statement(), lemma.name(), all));
             // What a constant is may be said later than something else of it.
             all.keySet().forEach(this::typed);
             all.forEach((f, name) -> assume(f, name));
+            // A lemma follows from the assumptions, so the result does not rely on it, and it cannot contradict them.
+            for (ProofModule.Theorem lemma : proof.cited()) {
+                assumed.remove(lemma.name());
+                ProofModule.conjuncts(lemma.statement()).forEach(part -> untranslated.remove(part.origin()));
+            }
             sizes.forEach(this::assume);
             assumptions.addAll(bounds);
         }
@@ -739,7 +745,7 @@ public final class Induction {
 
     /** Returns an induction with the same kinds, for the assumptions of a module that extends this one. Only those can be translated. */
     public Induction under(FlatModule extension) {
-        return new Induction(extension, proof, Map.of(), known);
+        return new Induction(extension, proof.specificationAlone(), Map.of(), known);
     }
 
     /** Returns the functions of the state whose domain no step changes, after a translation; {@code f[]} stands for the values of f. */

@@ -3,12 +3,14 @@ package dev.synod.prove.obligations.induction;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.Lowering;
 import dev.synod.prove.encoding.sorted.Priming;
+import dev.synod.prove.obligations.ConstantLemmas;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
 import dev.synod.spec.ModulePrinter;
 import dev.synod.spec.Operator;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Unit;
+import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Step;
 import dev.synod.tlc.UnusableInputException;
 import java.util.ArrayList;
@@ -39,10 +41,11 @@ import java.util.stream.Stream;
  * @param others     the theorems of the proof module that say something else, and are not proved
  * @param lemmas     its theorems {@code Invariant /\ Next => Conjunct'}. The induction does not prove them, because it assumes the
  *                   inferred kinds and domains of the variables as well
+ * @param cited      the {@link ConstantLemmas} that it uses like assumptions
  */
 public record ProofModule(Formula init, Formula next, List<String> variables, List<Conjunct> conjuncts, List<Conjunct> properties,
-        Map<String, List<Set<String>>> hints, List<Theorem> others, List<Theorem> lemmas) {
-    public static final String INVARIANT = "Invariant";
+        Map<String, List<Set<String>>> hints, List<Theorem> others, List<Theorem> lemmas, List<Theorem> cited) {
+    public static final String INVARIANT = ConstantLemmas.INVARIANT;
 
     /**
      * A predicate with a name.
@@ -144,7 +147,7 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
         }
         return new ProofModule(init, next, specification.variables(),
                 conjuncts(invariant).map(f -> new Conjunct(f == invariant ? name : name(f), f)).toList(),
-                properties, hints, others, lemmas);
+                properties, hints, others, lemmas, cited(specification));
     }
 
     /** Returns a module's theorems that a proof with any invariant leaves unproved. Hints for a given invariant are among them. */
@@ -153,17 +156,30 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
                 && claim.operator() == Builtin.IMPLIES && conjuncts(claim.arguments().get(1)).allMatch(f -> isApplied(f, Builtin.ALWAYS)))).toList();
     }
 
+    private static List<Theorem> cited(FlatModule specification) {
+        return ConstantLemmas.cited(specification.resolved()).stream()
+                .filter(step -> !(((Step.Assert) step.claim()).statement() instanceof Expr.Sequent))
+                .map(step -> theorem(specification, step)).toList();
+    }
+
+    private static Theorem theorem(FlatModule specification, Step step) {
+        Expr statement = ((Step.Assert) step.claim()).statement();
+        Origin at = Lowering.origin(step.position(), statement.level());
+        Set<String> facts = new HashSet<>();
+        if (step.proof() instanceof Step.By by) {
+            by.evidence().facts().forEach(fact -> facts.add(name(specification.formula(fact))));
+        }
+        return new Theorem(step.name() == null ? "the theorem at " + at : step.name().name(), at, specification.formula(statement), facts,
+                at.module().equals(specification.root()));
+    }
+
+    /** Returns all theorems but the lemmas whose written proofs are checked. */
     private static List<Theorem> theorems(FlatModule specification) {
+        List<Step> written = ConstantLemmas.written(specification.resolved());
         List<Theorem> all = new ArrayList<>();
         for (Step step : specification.resolved().statements()) {
-            if (step.claim() instanceof Step.Assert claim) {
-                Origin at = Lowering.origin(step.position(), claim.statement().level());
-                Set<String> facts = new HashSet<>();
-                if (step.proof() instanceof Step.By by) {
-                    by.evidence().facts().forEach(fact -> facts.add(name(specification.formula(fact))));
-                }
-                all.add(new Theorem(step.name() == null ? "the theorem at " + at : step.name().name(), at,
-                        specification.formula(claim.statement()), facts, at.module().equals(specification.root())));
+            if (step.claim() instanceof Step.Assert && !written.contains(step)) {
+                all.add(theorem(specification, step));
             }
         }
         specification.syntax().module().units(Unit.Nested.class).flatMap(Unit.Nested::theorems)
@@ -184,17 +200,17 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
             }
         }
         return new ProofModule(init, next, variables, conjuncts.stream().filter(c -> !names.contains(c.name())).toList(),
-                properties, hints, others, lemmas);
+                properties, hints, others, lemmas, cited);
     }
 
     /** Returns the same with one property alone, which need not be one of these. */
     public ProofModule about(Conjunct property) {
-        return new ProofModule(init, next, variables, conjuncts, List.of(property), hints, List.of(), List.of());
+        return new ProofModule(init, next, variables, conjuncts, List.of(property), hints, List.of(), List.of(), cited);
     }
 
     /** Returns the initial predicate and the next-state relation, with nothing to prove about them. */
     public ProofModule specificationAlone() {
-        return new ProofModule(init, next, variables, List.of(), List.of(), Map.of(), List.of(), List.of());
+        return new ProofModule(init, next, variables, List.of(), List.of(), Map.of(), List.of(), List.of(), List.of());
     }
 
     /** Conjuncts as one formula in TLA+. */

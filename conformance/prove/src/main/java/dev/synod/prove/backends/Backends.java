@@ -1,4 +1,4 @@
-package dev.synod.prove.language;
+package dev.synod.prove.backends;
 
 import dev.synod.prove.counterexamples.leaves.Refuter;
 import dev.synod.prove.entailment.Sorted;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the searches on a leaf, within one limit for all of them, and then asks the kernel whether the leaf is proved. */
 @NullMarked
-final class Backends {
+public final class Backends {
     private final Sorted sorted;
     private final Refuter refuter;
     private final @Nullable Path cache;
@@ -37,7 +37,7 @@ final class Backends {
     private final Map<String, Boolean> finished = new ConcurrentHashMap<>();
 
     /** What a leaf's proof rests on. */
-    enum Basis {
+    public enum Basis {
         /** There is no proof. */
         NONE,
         /** The kernel has accepted it. */
@@ -52,11 +52,12 @@ final class Backends {
      * @param attempts those of the one-sorted encoding
      * @param sorted   whether the sorted encoding is among them
      */
-    record Portfolio(List<Search.Attempt> attempts, boolean sorted) {
-        static final Portfolio ALL = new Portfolio(Search.Attempt.ALL, true);
+    public record Portfolio(List<Search.Attempt> attempts, boolean sorted) {
+        public static final Portfolio ALL = new Portfolio(Search.Attempt.ALL, true);
+        public static final Portfolio KERNEL = new Portfolio(Search.Attempt.ALL, false);
     }
 
-    Backends(Sorted sorted, Refuter refuter, @Nullable Path cache, Duration limit, Portfolio portfolio, boolean folding) {
+    public Backends(Sorted sorted, Refuter refuter, @Nullable Path cache, Duration limit, Portfolio portfolio, boolean folding) {
         this.folding = folding;
         this.portfolio = portfolio;
         this.sorted = sorted;
@@ -71,7 +72,7 @@ final class Backends {
      * @param scripts receives the SMT-LIB scripts of the leaf; null if they are not wanted
      * @throws dev.synod.prove.logic.UnsupportedException if its goal has no encoding
      */
-    Basis prove(Leaf leaf, @Nullable Consumer<List<String>> scripts, EarlyEnd early) {
+    public Basis prove(Leaf leaf, @Nullable Consumer<List<String>> scripts, EarlyEnd early) {
         LeafProof proof = new LeafProof(leaf);
         boolean bySorts = Deadline.within(limit, () -> {
             if (leaf.reserve().isEmpty()) {
@@ -85,7 +86,7 @@ final class Backends {
     }
 
     /** Returns whether the time limit ended the search on a leaf that is not proved. */
-    boolean timedOut(Leaf leaf) {
+    public boolean timedOut(Leaf leaf) {
         return !finished.getOrDefault(leaf.position() + leaf.what(), false);
     }
 
@@ -116,19 +117,20 @@ final class Backends {
         boolean unsorted = folded != null && Files.exists(folded) && Deadline.within(time.dividedBy(4), fewer::prove, false)
                 || Deadline.within(time.dividedBy(portfolio.sorted() ? 4 : 2), () -> search.prove(() -> early.afterRound(search)), false);
         // A counterexample saves the longer attempts.
-        if (early.hasEnded() || !unsorted && scripts == null && portfolio.equals(Portfolio.ALL)
+        if (early.hasEnded() || !unsorted && !early.isLacking() && scripts == null && portfolio.equals(Portfolio.ALL)
                 && Deadline.within(time.dividedBy(8), () -> refuter.refute(leaf).isPresent(), false)) {
             finished.put(leaf.position() + leaf.what(), true);
             return false;
         }
         if (!unsorted && leaf.goal().level() == Level.TEMPORAL
-                && Deadline.within(time.dividedBy(2), () -> Invariance.prove(proof, time.dividedBy(8))
+                && Deadline.within(time.dividedBy(2), () -> Invariance.prove(proof, time.dividedBy(8), early.isLacking())
                         || !leaf.citesTemporalLogic() && TemporalInstances.prove(proof), false)) {
             return false;
         }
         // The sorted encoding takes the leaf from the caller's proof, and so nothing from a search.
         boolean bySorts = !unsorted && portfolio.sorted()
-                && Deadline.within(time.dividedBy(6), () -> sorted.decides(cited.leaf(), AddedFacts::holdForSampledValues), false);
+                && Deadline.within(early.capped(time.dividedBy(6)),
+                        () -> sorted.decides(cited.leaf(), AddedFacts::holdForSampledValues), false);
         // What the sorted encoding has proved is unconfirmed unless the kernel proves it too.
         if (folding && !proof.isProved() && !fewer.isEmpty()) {
             Duration reserved = time.dividedBy(6);
@@ -137,7 +139,9 @@ final class Backends {
                 ProofCache.add(folded);
             }
         }
-        Deadline.within(time, search::prove, false);
+        if (!early.isLacking()) {
+            Deadline.within(time, search::prove, false);
+        }
         finished.put(leaf.position() + leaf.what(), search.isSaturated());
         if (scripts != null) {
             scripts.accept(Deadline.unlimited(proof::scripts));

@@ -1,0 +1,77 @@
+package dev.synod.prove.backends;
+
+import dev.synod.prove.logic.Deadline;
+import dev.synod.prove.reports.Diagnosis;
+import dev.synod.prove.search.Search;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shortens the search on a leaf that has a slip. Two questions are asked, each once, and their time is not taken from the search: whether
+ * a counterexample shows that the leaf does not follow, and, if the solver is stuck, whether the leaf lacks a fact that no longer search
+ * can replace.
+ */
+@NullMarked
+public final class EarlyEnd {
+    private static final int ROUNDS = 2;
+    private static final Duration SHORT = Duration.ofMillis(500);
+    private static final Duration LONG = Duration.ofSeconds(2);
+
+    private final @Nullable Diagnosis diagnosis;
+    private final Duration limit;
+    private int rounds;
+    private boolean askedForCounterexample;
+    private boolean askedForCitation;
+    private boolean ended;
+    private boolean lacking;
+
+    /**
+     * Prepares the questions.
+     *
+     * @param limit the time for explaining a failure; with none, nothing is asked
+     */
+    public EarlyEnd(@Nullable Diagnosis diagnosis, Duration limit) {
+        this.diagnosis = limit.isZero() ? null : diagnosis;
+        this.limit = limit;
+    }
+
+    public static EarlyEnd never() {
+        return new EarlyEnd(null, Duration.ZERO);
+    }
+
+    /** Returns whether to stop after a round that has failed. A saturated search seldom succeeds, so a question then gets more time. */
+    boolean afterRound(Search search) {
+        Diagnosis leaf = diagnosis;
+        if (leaf == null) {
+            return false;
+        }
+        Duration time = Collections.min(search.isSaturated() ? List.of(LONG, limit.dividedBy(2)) : List.of(SHORT, limit.dividedBy(8)));
+        if (!askedForCounterexample && (search.isSaturated() || ++rounds >= ROUNDS)) {
+            askedForCounterexample = true;
+            ended = Deadline.aside(() -> leaf.isUnprovable(time));
+        }
+        if (!ended && !askedForCitation && search.isStuck()) {
+            askedForCitation = true;
+            lacking = Deadline.aside(() -> leaf.lacksACitation(time, search.isGround()));
+        }
+        return ended || lacking;
+    }
+
+    /** Returns the time for a search that never says that it is stuck. */
+    Duration capped(Duration time) {
+        return lacking ? Collections.min(List.of(time, SHORT)) : time;
+    }
+
+    /** Returns whether no search can succeed. */
+    boolean hasEnded() {
+        return ended;
+    }
+
+    /** Returns whether the other searches are still to be tried, but none that is stuck is to go on. */
+    boolean isLacking() {
+        return lacking;
+    }
+}
