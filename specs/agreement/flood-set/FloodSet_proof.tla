@@ -18,7 +18,10 @@
 EXTENDS FloodSet
 
 \* From 1 to n there are n numbers.
-ASSUME RoundsAreCounted == Cardinality(1..LastRound) = LastRound
+LEMMA RoundsAreCounted == Cardinality(1..LastRound) = LastRound
+  BY FloodSetAssumption DEF LastRound
+
+USE RoundsAreCounted
 
 \* Who takes part.
 Alive == Process \ net.crashed

@@ -1,7 +1,7 @@
 ----------------------- MODULE AllToAllElection_proof -----------------------
 (***************************************************************************)
-(* Why no two nodes are elected, and all who know a leader know the same:  *)
-(* for any number of nodes.                                                *)
+(* Why only the node with the largest identity is elected, and all who     *)
+(* know a leader know the same: for any number of nodes.                   *)
 (*                                                                         *)
 (*   synod prove all-to-all-election                                       *)
 (*                                                                         *)
@@ -14,7 +14,15 @@ EXTENDS AllToAllElection
 ASSUME NodesAreFinite == IsFiniteSet(Node)
 
 \* Who has another is not alone.
-ASSUME TwoAreMoreThanOne == \A p, q \in Node : p # q => N > 1
+LEMMA TwoAreMoreThanOne == \A p, q \in Node : p # q => N > 1
+<1> SUFFICES ASSUME NEW p \in Node, NEW q \in Node, p # q PROVE N > 1
+  OBVIOUS
+<1>1. Cardinality({p, q}) = 2 /\ Cardinality({p, q}) =< Cardinality(Node) /\ Cardinality(Node) \in Nat
+  BY NodesAreFinite
+<1> QED
+  BY <1>1 DEF N
+
+USE TwoAreMoreThanOne
 
 \* ArrangementAssumption says the same, but not in one word.
 ASSUME IdentitiesAreNumbers == Arrangement \subseteq [Node -> Nat]
@@ -79,5 +87,9 @@ Unanimous == \A p, q \in Node : leader[p] # NONE /\ leader[q] # NONE => leader[p
 THEOREM Spec => []OneLeader
   BY Types, LargestHeard, DecidedLate
 THEOREM Spec => []Unanimous
+  BY Types, LargestHeard, DecidedLate
+
+\* Whoever has heard from everybody knows an identity that is no smaller than any other.
+THEOREM Spec => []TheLargestWins
   BY Types, LargestHeard, DecidedLate
 =============================================================================

@@ -1,7 +1,7 @@
 ------------------------- MODULE ChangRoberts_proof -------------------------
 (***************************************************************************)
-(* At most one node is elected, and each node that knows a leader knows    *)
-(* that one, in any ring.                                                  *)
+(* Only the node with the largest identity is elected, and each node that  *)
+(* knows a leader knows that one, in any ring.                             *)
 (*                                                                         *)
 (*   synod prove chang-roberts                                             *)
 (*                                                                         *)
@@ -96,7 +96,7 @@ LEMMA Receiving ==
 <1> QED
   BY <1>2, <1>3
 
-THEOREM Safety == Spec => [](OneLeader /\ Agreement)
+THEOREM Safety == Spec => [](OneLeader /\ Agreement /\ TheLargestWins)
 <1>1. Init => Inv
   BY ArrangementAssumption, CountAtFirst DEF Init, Inv, Identities, Types, Edges, AllSound, ElectedIsLargest, Agreement
 <1>2. Inv /\ [Next]_vars => Inv'
@@ -115,6 +115,9 @@ THEOREM Safety == Spec => [](OneLeader /\ Agreement)
 \* Only one node has the largest identity.
 <1>3. Inv => OneLeader /\ Agreement
   BY DEF Inv, Identities, ElectedIsLargest, OneLeader
+\* An identity that is no smaller than any other is the largest.
+<1>4. Inv => TheLargestWins
+  BY DEF Inv, Identities, ElectedIsLargest, TheLargestWins, Largest, Identity
 <1> QED
-  BY <1>1, <1>2, <1>3, PTL DEF Spec
+  BY <1>1, <1>2, <1>3, <1>4, PTL DEF Spec
 =============================================================================

@@ -13,7 +13,10 @@
 EXTENDS Raymond
 
 \* TreeAssumption says so, beside what is said there by recursion.
-ASSUME OneHolderAtFirst == \E p \in Process : \A q \in Process : FirstHolder[q] = q <=> q = p
+LEMMA OneHolderAtFirst == \E p \in Process : \A q \in Process : FirstHolder[q] = q <=> q = p
+  BY TreeAssumption
+
+USE OneHolderAtFirst
 
 \* Two processes do not both hold the privilege.
 OneHolds == \A p, q \in Process : holder[p] = p /\ holder[q] = q => p = q

@@ -14,16 +14,47 @@
 (* numbers must be right: whoever is in the queue, or gets the token, has  *)
 (* a request that was not served.                                          *)
 (***************************************************************************)
-EXTENDS SuzukiKasami
+EXTENDS SuzukiKasami, FiniteSetTheorems
 
 \* There are as many places on the ring as processes.
-ASSUME EveryPlaceIsTaken == \A k \in 0..(2 * N) : \E p \in Process : Rank[p] = k % N
+LEMMA EveryPlaceIsTaken == \A k \in 0..(2 * N) : \E p \in Process : Rank[p] = k % N
+<1> DEFINE Places == 0..(N - 1)
+<1>1. N \in Nat /\ N > 0
+  BY ProcessAssumption, FS_CardinalityType, FS_EmptySet DEF N
+<1>2. IsFiniteSet(Places) /\ Cardinality(Places) = N
+  BY <1>1, FS_Interval
+<1>3. Rank \in Injection(Process, Places)
+  BY RankAssumption DEF Injection, IsInjective
+<1>4. Rank \in Surjection(Process, Places)
+  BY <1>2, <1>3, FS_Injection DEF N
+<1>5. \A k \in 0..(2 * N) : k % N \in Places
+  BY <1>1
+<1> QED
+  BY <1>4, <1>5 DEF Surjection
 
 \* So the others stand around the ring, each once.
-ASSUME AroundAreTheOthers ==
+LEMMA AroundAreTheOthers ==
   \A p \in Process :
     /\ \A i \in 1..(N-1) : Around(p)[i] \in Others(p)
     /\ \A i, j \in 1..(N-1) : Around(p)[i] = Around(p)[j] => i = j
+<1> TAKE p \in Process
+<1>1. N \in Nat /\ Rank[p] \in 0..(N-1)
+  BY ProcessAssumption, RankAssumption, FS_CardinalityType DEF N
+<1>2. ASSUME NEW i \in 1..(N-1)
+      PROVE  /\ Around(p)[i] \in Process
+             /\ Rank[Around(p)[i]] = IF Rank[p] + i < N THEN Rank[p] + i ELSE Rank[p] + i - N
+  <2>1. Rank[p] + i \in 0..(2 * N)
+    BY <1>1
+  <2>2. Around(p)[i] \in Process /\ Rank[Around(p)[i]] = (Rank[p] + i) % N
+    BY <2>1, EveryPlaceIsTaken DEF Around
+  <2>3. (Rank[p] + i) % N = IF Rank[p] + i < N THEN Rank[p] + i ELSE Rank[p] + i - N
+    BY <1>1
+  <2> QED
+    BY <2>2, <2>3
+<1> QED
+  BY <1>1, <1>2 DEF Others
+
+USE EveryPlaceIsTaken, AroundAreTheOthers
 
 Edges  == {<<p, q>> \in Process \X Process : p # q}
 Tokens == [served : [Process -> Nat], waiting : Seq(Process)]

@@ -1,7 +1,8 @@
 -------------------------- MODULE MultiPaxos_proof --------------------------
 (***************************************************************************)
-(* Why no two nodes ever know different commands as chosen for one slot:   *)
-(* for any number of nodes, ballots, slots and commands.                   *)
+(* Why no two nodes ever know different commands as chosen for one slot,   *)
+(* and each knows only one that was proposed and is chosen there: for any  *)
+(* number of nodes, ballots, slots and commands.                           *)
 (*                                                                         *)
 (*   synod prove multi-paxos                                               *)
 (*                                                                         *)
@@ -23,10 +24,25 @@
 (* Votes are forgotten, messages are not.  So a vote is what was said: the *)
 (* owner of a ballot votes by asking, all others by their answer.          *)
 (***************************************************************************)
-EXTENDS MultiPaxos
+EXTENDS MultiPaxos, FiniteSetTheorems
 
 \* Each seat is taken, since there are as many seats as nodes.
-ASSUME EveryBallotHasAnOwner == \A b \in Ballot : \E p \in Node : Seat[p] = b % N
+LEMMA EveryBallotHasAnOwner == \A b \in Ballot : \E p \in Node : Seat[p] = b % N
+<1> DEFINE Seats == 0..(N - 1)
+<1>1. N \in Nat /\ N > 0
+  BY NodeAssumption, FS_CardinalityType, FS_EmptySet DEF N
+<1>2. IsFiniteSet(Seats) /\ Cardinality(Seats) = N
+  BY <1>1, FS_Interval
+<1>3. Seat \in Injection(Node, Seats)
+  BY SeatAssumption DEF Injection, IsInjective
+<1>4. Seat \in Surjection(Node, Seats)
+  BY <1>2, <1>3, FS_Injection DEF N
+<1>5. \A b \in Nat : b % N \in Seats
+  BY <1>1
+<1> QED
+  BY <1>4, <1>5 DEF Surjection, Ballot
+
+USE EveryBallotHasAnOwner
 
 \* Somebody has asked for votes for command c in slot s and ballot b.
 Asked(b, s, c) == [type |-> "Accept", bal |-> b, slot |-> s, cmd |-> c] \in msgs
@@ -270,4 +286,14 @@ THEOREM NobodyForgets => []OneIsChosen
 
 THEOREM NobodyForgets => []Agreement
   BY OneIsChosen, Learned
+
+\* A node learns only what is chosen, and that is a command or NoOp which a leader has proposed for the
+\* slot.  ChosenIsChosen says the first of the votes that the nodes keep, so it holds only without snapshots.
+LearnedIsChosen ==
+  \A p \in Node : \A d \in chosen[p] :
+    /\ d.cmd \in AnyCommand
+    /\ \E b \in Ballot : Asked(b, d.slot, d.cmd) /\ \E Q \in Majority : \A a \in Q : Voted(a, b, d.slot)
+
+THEOREM NobodyForgets => []LearnedIsChosen
+  BY Types, Learned
 =============================================================================

@@ -1,6 +1,7 @@
 ----------------------------- MODULE Paxos_proof -----------------------------
 (***************************************************************************)
-(* Why no two learners ever learn different values: for any number of      *)
+(* Why no two learners ever learn different values, only a proposed value  *)
+(* is chosen, and only a chosen value is learned: for any number of        *)
 (* proposers, acceptors, learners, rounds and values.                      *)
 (*                                                                         *)
 (*   synod prove paxos                                                     *)
@@ -13,22 +14,84 @@
 (*                                                                         *)
 (* Of the numbers only three things matter: that no two proposers have one *)
 (* in common, that they are not below 0, and that a later round has a      *)
-(* higher one.  They follow from the definition of Number, by arithmetic   *)
-(* that the solver does not know.  So they are assumed, and a test has TLC *)
-(* check them for some nodes.                                              *)
+(* higher one.  The first lemmas derive them from the definition of        *)
+(* Number, and the induction uses nothing else about it.                   *)
 (***************************************************************************)
-EXTENDS Paxos
-
-\* There is a power of two between N and 2N, so that Span is one.
-ASSUME SpanExists == \E s \in {2^k : k \in 0..N} : s >= N /\ s < 2 * N
-
-ASSUME NumbersAreNatural == \A p \in Proposer, r \in Nat : Number(p, r) >= 0
-ASSUME NumbersDiffer     == NumbersAreUnique
-ASSUME NumbersGrow       ==
-  \A p \in Proposer : \A r, s \in Nat : r < s => Number(p, r) < Number(p, s)
+EXTENDS Paxos, FiniteSetTheorems
 
 \* Some of finitely many nodes are finitely many.
-ASSUME AcceptorsAreFinite == IsFiniteSet(Acceptor)
+LEMMA AcceptorsAreFinite == IsFiniteSet(Acceptor)
+  BY RoleAssumption, FS_Subset
+
+\* There is a power of two between N and 2N, so that Span is one.
+LEMMA SpanExists == \E s \in {2^k : k \in 0..N} : s >= N /\ s < 2 * N
+<1> DEFINE P(n) == n > 0 => \E k \in 0..n : 2^k >= n /\ 2^k < 2 * n
+<1>1. P(0)
+  OBVIOUS
+\* The power for n does for n + 1, unless it is n; then the next one does.
+<1>2. ASSUME NEW n \in Nat, P(n) PROVE P(n + 1)
+  <2>1. CASE n = 0
+    BY <2>1, 2^0 = 1
+  <2>2. CASE n > 0
+    <3>1. PICK k \in 0..n : 2^k >= n /\ 2^k < 2 * n
+      BY <1>2, <2>2
+    <3>2. 2^k \in Int /\ 2^(k + 1) = 2 * 2^k /\ k + 1 \in 0..(n + 1)
+      OBVIOUS
+    <3> QED
+      BY <2>2, <3>1, <3>2
+  <2> QED
+    BY <2>1, <2>2
+<1>3. \A n \in Nat : P(n)
+  <2> HIDE DEF P
+  <2> QED
+    BY <1>1, <1>2, NatInduction
+<1>4. N \in Nat /\ N > 0
+  BY RoleAssumption, FS_CardinalityType, FS_EmptySet DEF N
+<1> QED
+  BY <1>3, <1>4
+
+\* So every identity fits below Span.
+LEMMA IdentitiesFit == Span \in Nat /\ \A p \in Proposer : Id[p] \in 0..(Span - 1)
+<1>1. Span \in Int /\ Span >= N
+  BY SpanExists DEF Span
+<1>2. N \in Nat
+  BY RoleAssumption, FS_CardinalityType DEF N
+<1> QED
+  BY <1>1, <1>2, RoleAssumption, IdAssumption
+
+\* A higher round has the higher number, whoever the proposers are.
+LEMMA Outbidding == RoundsOutbid
+<1> SUFFICES ASSUME NEW p \in Proposer, NEW q \in Proposer, NEW r \in Nat, NEW s \in Nat, r < s
+             PROVE  Number(p, r) < Number(q, s)
+  BY DEF RoundsOutbid
+<1>1. Span \in Nat /\ Id[p] \in 0..(Span - 1) /\ Id[q] \in Nat
+  BY IdentitiesFit
+<1>2. r * Span + Span =< s * Span
+  BY <1>1
+<1> QED
+  BY <1>1, <1>2 DEF Number
+
+LEMMA NumbersAreNatural == \A p \in Proposer, r \in Nat : Number(p, r) >= 0
+  BY IdentitiesFit DEF Number
+
+\* Equal numbers have the same round, and so the same identity.
+LEMMA NumbersDiffer == NumbersAreUnique
+<1> SUFFICES ASSUME NEW p \in Proposer, NEW q \in Proposer, NEW r \in Nat, NEW s \in Nat,
+                    Number(p, r) = Number(q, s)
+             PROVE  p = q /\ r = s
+  BY DEF NumbersAreUnique
+<1>1. r = s
+  BY Outbidding DEF RoundsOutbid
+<1>2. Id[p] = Id[q]
+  BY <1>1, IdentitiesFit DEF Number
+<1> QED
+  BY <1>1, <1>2, RoleAssumption, IdAssumption
+
+LEMMA NumbersGrow ==
+  \A p \in Proposer : \A r, s \in Nat : r < s => Number(p, r) < Number(p, s)
+  BY Outbidding DEF RoundsOutbid
+
+USE SpanExists, NumbersAreNatural, NumbersDiffer, NumbersGrow, AcceptorsAreFinite
 
 \* a has accepted v under the number n; and somebody has asked for that.
 Accepted(a, n, v) ==
@@ -155,4 +218,18 @@ THEOREM Spec => []OneIsChosen
 
 THEOREM Spec => []Agreement
   BY TypeOK, OneIsChosen, Learned
+
+\* An acceptor holds only a value that a proposer has asked for.
+THEOREM Spec => []Validity
+  BY TypeOK, LatestVotes, AcceptedWasProposed
+
+\* Only a proposed value is chosen: a majority is not empty, and its members have accepted it.
+ChosenWasProposed == \A v \in Chosen : \E m \in msgs : m.type = "Accept" /\ m.val = v
+
+THEOREM Spec => []ChosenWasProposed
+  BY AcceptedWasProposed
+
+\* Only a chosen value is learned.
+THEOREM Spec => []LearnedIsChosen
+  BY TypeOK, Learned
 =============================================================================

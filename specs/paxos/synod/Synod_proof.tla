@@ -1,7 +1,8 @@
 ----------------------------- MODULE Synod_proof -----------------------------
 (***************************************************************************)
-(* Why no two priests ever write different decrees: for any number of      *)
-(* priests, ballots and decrees.                                           *)
+(* Why no two priests ever write different decrees, and each writes only   *)
+(* one that was proposed and has passed: for any number of priests,        *)
+(* ballots and decrees.                                                    *)
 (*                                                                         *)
 (*   synod prove synod                                                     *)
 (*                                                                         *)
@@ -17,10 +18,25 @@
 (* is said of a vote that it is above all others; so nothing depends on    *)
 (* whether a set has a highest vote, as an infinite one need not.          *)
 (***************************************************************************)
-EXTENDS Synod
+EXTENDS Synod, FiniteSetTheorems
 
 \* Each seat is taken, since there are as many seats as priests.
-ASSUME EveryBallotHasAnOwner == \A b \in Nat : \E p \in Priest : Seat[p] = b % N
+LEMMA EveryBallotHasAnOwner == \A b \in Nat : \E p \in Priest : Seat[p] = b % N
+<1> DEFINE Seats == 0..(N - 1)
+<1>1. N \in Nat /\ N > 0
+  BY PriestAssumption, FS_CardinalityType, FS_EmptySet DEF N
+<1>2. IsFiniteSet(Seats) /\ Cardinality(Seats) = N
+  BY <1>1, FS_Interval
+<1>3. Seat \in Injection(Priest, Seats)
+  BY SeatAssumption DEF Injection, IsInjective
+<1>4. Seat \in Surjection(Priest, Seats)
+  BY <1>2, <1>3, FS_Injection DEF N
+<1>5. \A b \in Nat : b % N \in Seats
+  BY <1>1
+<1> QED
+  BY <1>4, <1>5 DEF Surjection
+
+USE EveryBallotHasAnOwner
 
 \* Priest q voted for d in ballot b.
 Voted(q, b, d) == [pst |-> q, bal |-> b, dec |-> d] \in cast
@@ -139,6 +155,18 @@ THEOREM Spec => []OneDecreePasses
 
 THEOREM AlwaysConsistent == Spec => []Consistency
   BY OneDecreePasses, Outcomes
+
+\* Only a decree that was proposed in a ballot is written down.
+THEOREM AlwaysValid == Spec => []Validity
+  BY TypeOK, Outcomes
+
+\* Only a decree that has passed is written down: a majority has voted for it in one ballot.
+WrittenHasPassed ==
+  \A p \in Priest : outcome[p] # BLANK =>
+    \E b \in Nat, Q \in Majority : \A q \in Q : Voted(q, b, outcome[p])
+
+THEOREM AlwaysPassed == Spec => []WrittenHasPassed
+  BY TypeOK, QuorumsAreMajorities, Outcomes
 
 THEOREM AlwaysTypeOK == Spec => []TypeOK
 

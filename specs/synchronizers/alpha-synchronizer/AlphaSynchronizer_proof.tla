@@ -13,9 +13,12 @@
 EXTENDS AlphaSynchronizer
 
 \* GraphAssumption says this, together with connectedness, which the solver cannot use.
-ASSUME UndirectedEdges ==
+LEMMA UndirectedEdges ==
   /\ Graph \subseteq SUBSET (Node \X Node)
   /\ \A E \in Graph : \A p, q \in Node : <<p, q>> \in E => p # q /\ <<q, p>> \in E
+  BY GraphAssumption DEF BothWays
+
+USE UndirectedEdges
 
 \* CanSay counts the payloads of a pulse, which means nothing if there are infinitely many.
 \* For a finite set it says that there is at most one for each node.  FiniteSpec is Spec

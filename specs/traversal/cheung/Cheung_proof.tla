@@ -9,11 +9,14 @@
 (***************************************************************************)
 EXTENDS Cheung
 
-\* GraphAssumption also demands connectedness, which the solver cannot use.  It leaves
-\* implicit that edges join nodes.
-ASSUME UndirectedEdges ==
-  /\ Graph \subseteq SUBSET (Node \X Node)
-  /\ \A E \in Graph : \A p, q \in Node : <<p, q>> \in E => <<q, p>> \in E
+\* GraphAssumption leaves implicit that edges join nodes.
+ASSUME EdgesArePairs == Graph \subseteq SUBSET (Node \X Node)
+
+\* It says this together with connectedness, which the solver cannot use.
+LEMMA UndirectedEdges == \A E \in Graph : \A p, q \in Node : <<p, q>> \in E => <<q, p>> \in E
+  BY GraphAssumption, EdgesArePairs DEF BothWays
+
+USE UndirectedEdges
 
 Travels(q, p) == Token \in UnderWay(chan, q, p)
 

@@ -100,6 +100,18 @@ class MadeLabsTest {
 
     @Test
     @Tag("sweep")
+    void aProofLabAssumesTheLemmasAboutConstants() throws Exception {
+        Subject subject = Subject.of("paxos", SPECS);
+        Lab lab = written(ProveLab.of(subject), subject, "prove");
+
+        assertThat(Lab.texts(lab.starter()).get("specs/paxos/paxos/LabClaims.tla")).contains("ASSUME NumbersDiffer == NumbersAreUnique\n")
+                .doesNotContain("LEMMA", "<1>", "BY ", "USE ");
+        assertThat(lab.reference().get(lab.handIn().get(0))).contains("LEMMA Invariant => Safe'")
+                .doesNotContain("NumbersDiffer", "IdentitiesFit", "<1>", "USE ");
+    }
+
+    @Test
+    @Tag("sweep")
     void theModulesOfAProofLabHideNoSharedModule() throws Exception {
         Subject subject = Subject.of("ricart-agrawala", SPECS);
         Lab lab = written(ProveLab.of(subject), subject, "prove");

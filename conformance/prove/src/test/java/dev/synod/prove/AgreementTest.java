@@ -50,17 +50,6 @@ class AgreementTest {
                 List.of("none"), Map.of())).doesNotThrowAnyException();
     }
 
-    /** The assumptions that the proof adds follow from those of the specification; TLC evaluates them for some priests. */
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4})
-    void whatTheSynodsProofAssumesIsTrue(int priests) {
-        Map<Value, Value> seats = IntStream.range(0, priests).boxed()
-                .collect(java.util.stream.Collectors.toMap(i -> Value.of("e" + i), i -> Value.of((long) i)));
-        assertThatCode(() -> load(SPECS.resolve("paxos/synod/Synod_proof.tla"), Map.of("Priest", elements(priests),
-                "Seat", Value.fun(seats), "Decree", Value.set(List.of(Value.of("d"))), "BLANK", new Value.Model("BLANK")),
-                List.of(), Map.of("Nat", "0..12"))).doesNotThrowAnyException();
-    }
-
     static List<Path> modelled() throws IOException {
         // No model gives values to the history variables that a proof adds.
         return ProofsTest.all().stream().filter(proof -> Files.exists(model(proof)) && !read(proof).contains("\nVARIABLES")).toList();

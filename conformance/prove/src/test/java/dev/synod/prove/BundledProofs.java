@@ -33,8 +33,9 @@ public final class BundledProofs {
         }
         try (Stream<Path> files = Files.walk(Path.of("..", "..", "specs"))) {
             for (Path file : files.filter(each -> each.toString().endsWith("_proof.tla")).sorted().toList()) {
-                // Parsing is slow, and a numbered step settles it.
-                boolean written = Files.readString(file).contains("\n<1>") || ProofChecker.isFor(file, List.of());
+                // Parsing is slow, and a numbered step settles it unless it may belong to a lemma of an induction.
+                String text = Files.readString(file);
+                boolean written = text.contains("\n<1>") && !text.contains("\nInvariant ==") || ProofChecker.isFor(file, List.of());
                 (written ? WRITTEN : AUTOMATIC).add(file);
             }
         }

@@ -25,12 +25,15 @@ class PaxosSafetyTest {
 
     @ParameterizedTest
     @CsvSource({
-        "synod/Synod, Spec => []Consistency",
-        "paxos/Paxos, Spec => []Agreement",
-        "multi-paxos/MultiPaxos, NobodyForgets => []Agreement"})
-    void theKernelProvesAgreement(String name, String theorem) throws IOException {
+        "synod/Synod, Spec, Consistency Validity WrittenHasPassed",
+        "paxos/Paxos, Spec, Agreement Validity ChosenWasProposed LearnedIsChosen",
+        "multi-paxos/MultiPaxos, NobodyForgets, Agreement LearnedIsChosen"})
+    void theKernelProvesAgreementValidityAndLearning(String name, String specification, String properties) throws IOException {
         Path module = FAMILY.resolve(name + "_proof.tla");
-        assertThat(Files.readAllLines(module)).anyMatch(line -> line.startsWith("THEOREM") && line.endsWith(theorem));
+        for (String property : properties.split(" ")) {
+            assertThat(Files.readAllLines(module)).anyMatch(line -> line.startsWith("THEOREM")
+                    && line.endsWith(specification + " => []" + property));
+        }
 
         ProofResult result = new Prover().remembering(CACHE).prove(module, List.of(), each -> { });
 

@@ -2,7 +2,6 @@ package dev.synod.prove.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
@@ -10,11 +9,9 @@ import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.sany.ProofReader;
 import dev.synod.tlc.Configuration;
-import dev.synod.tlc.SharedModules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -117,35 +114,5 @@ class OwnPropertiesTest {
 
         assertThat(assumed).as("the assumptions in %s", list)
                 .containsExactlyInAnyOrderElementsOf(Files.readAllLines(list).stream().filter(line -> !line.startsWith("#")).toList());
-    }
-
-    /** The sorted encoding cannot read an assumption with a recursive part, so an automatic proof repeats the rest. */
-    @Tag("sweep")
-    @ParameterizedTest
-    @CsvSource(delimiter = '~', textBlock = """
-            mutex/raymond/Raymond ~ OneHolderAtFirst ~ TRUE ~ TreeAssumption
-            synchronizers/alpha-synchronizer/AlphaSynchronizer ~ UndirectedEdges ~ TRUE ~ GraphAssumption DEF BothWays
-            traversal/tarry/Tarry ~ UndirectedEdges ~ Graph \\subseteq SUBSET (Node \\X Node) ~ GraphAssumption DEF BothWays
-            traversal/cheung/Cheung ~ UndirectedEdges ~ Graph \\subseteq SUBSET (Node \\X Node) ~ GraphAssumption DEF BothWays
-            traversal/awerbuch-dfs/AwerbuchDfs ~ UndirectedEdges ~ Graph \\subseteq SUBSET (Node \\X Node) ~ GraphAssumption DEF BothWays
-            """)
-    void whatAnAutomaticProofRepeatsFollows(String algorithm, String assumption, String type, String evidence) throws IOException {
-        Path proof = SPECS.resolve(algorithm + PROOF);
-        String text = Files.readString(proof);
-        int start = text.indexOf("ASSUME " + assumption) + "ASSUME ".length();
-        Path module = Files.writeString(directory.resolve("Follows.tla"), """
-                ---- MODULE Follows ----
-                EXTENDS %s
-                %s
-                USE DEF %3$s
-                THEOREM %4$s => %3$s BY %5$s
-                ====
-                """.formatted(Path.of(algorithm).getFileName(), text.substring(start, text.indexOf("\n\n", start)), assumption, type,
-                evidence));
-        List<Path> library = Stream.concat(Stream.of(proof.getParent()), SharedModules.library(proof, List.of()).stream()).toList();
-
-        CheckedProof checked = new ProofChecker().kernelOnly().within(Duration.ofSeconds(5)).check(module, library, leaf -> { });
-
-        assertThat(checked.verdict()).as(checked.toString()).isEqualTo(ProofVerdict.PROVED);
     }
 }
