@@ -13,7 +13,6 @@ import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.InvarianceClaim;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.KindFormula;
-import dev.synod.prove.reports.Unconfirmed;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
 import dev.synod.prove.results.Judgement.Status;

@@ -132,7 +132,8 @@ final class KernelInduction {
                     "The proof treats " + name + " as a fixed function, but in model checking each call may have another value. "
                             + "Use \\E, a variable or a constant instead")));
         } else if (isProvedSoFar()) {
-            report.accept(Judgement.unknown("the theorems hold", "The kernel could not derive them from the induction. Write the proof in steps"));
+            report.accept(Judgement.unknown("the theorems hold",
+                    "The kernel could not derive them from the induction. Write the proof in steps"));
         }
     }
 

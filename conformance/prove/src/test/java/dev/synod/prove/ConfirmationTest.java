@@ -155,7 +155,8 @@ class ConfirmationTest {
 
     @Test
     void aProofThatDoesWithoutANarrowedTypeMayUseTheOthers() throws IOException {
-        ProofResult result = prove(new Prover(), module("Counter_proof", COUNTER + "CONSTANT Step\nTHEOREM Spec => [](x + Step = x + Step)"));
+        ProofResult result = prove(new Prover(),
+                module("Counter_proof", COUNTER + "CONSTANT Step\nTHEOREM Spec => [](x + Step = x + Step)"));
 
         assertThat(result.verdict()).isEqualTo(ProofVerdict.PROVED);
         assertThat(result.rests()).endsWith("the kernel", "Start is an integer");

@@ -19,7 +19,8 @@ final class ProofModules {
 
     static boolean hasWrittenProofs(Specification specification) {
         List<Unit.Theorem> proved = specification.module().units(Unit.Theorem.class).filter(t -> t.proof().isPresent()).toList();
-        List<Unit.Theorem> written = proved.stream().filter(t -> !(t.proof().get() instanceof Proof.By by) || unfolds(by.evidence())).toList();
+        List<Unit.Theorem> written = proved.stream().filter(t -> !(t.proof().get() instanceof Proof.By by) || unfolds(by.evidence()))
+                .toList();
         return written.isEmpty() ? !proved.isEmpty() && !mayBeHints(specification) : !areLemmasOfAnInduction(written, specification);
     }
 

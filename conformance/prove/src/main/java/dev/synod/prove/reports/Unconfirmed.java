@@ -4,7 +4,7 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import org.jspecify.annotations.NullMarked;
 
-/** The warning of results that only the sorted encoding has accepted. They have the exit status of a proof, but no report calls them one. */
+/** Warns of results that only the sorted encoding has accepted. They have the exit status of a proof, but no report calls them one. */
 @NullMarked
 public final class Unconfirmed {
     /** The warning of such a result. */
