@@ -17,4 +17,6 @@ Bits      == {0, 1}
 Three      == {p1, p2, p3}
 OneOfThree == (p1 :> 1) @@ (p2 :> 0) @@ (p3 :> 0)
 OneOfFour == (p1 :> 1) @@ (p2 :> 0) @@ (p3 :> 0) @@ (p4 :> 0)
+
+\* synod: accept unfalsifiable-invariant Validity `\E r \in Process : Input[r] # Input[q]`: the inputs of the quick models that check it differ
 =============================================================================

@@ -136,4 +136,7 @@ Silence(p, Q)   == {}
 \* synod: accept dead-action Ask: all requests of the quick models are in the initial state
 \* synod: accept dead-branch Settle: in no quick model does a replica lag behind a stable checkpoint
 \* synod: accept vacuous-condition CommittedIsKept: no quick model prepares a committed number again
+\* synod: accept dead-action ChangeView: the quick models of AnswersAreTrue and others leave it out
+\* synod: accept dead-action NewView: the quick models of AnswersAreTrue and others leave it out
+\* synod: accept dead-action Accept: the quick models of BeginningsKeep and others leave it out
 =============================================================================

@@ -176,5 +176,13 @@ FirstChangeOfView ==
        /\ IF hates[p] = {} THEN Hate(p) ELSE ReceiveHate(p, Hates("r1", 0))
   \/ \E m \in Arriving(msgs) : ReceiveViewChange("r2", m) \/ BeginView("r2", m)
 
-\* synod: accept dead-branch Run: the steps from 42 on are possible only under the published rule
+\* synod: accept dead-branch Run `i \in 42 .. 47 /\ Confirmations(i - 42, 2, B)`: only under the published rule
+\* synod: accept dead-branch Run `i = 48 /\ Betray("r1", Says(Response("r1", 2, B)))`: only under the published rule
+\* synod: accept dead-branch Run `i = 49 /\ ReceiveResponse("c2", Response("r1", 2, B))`: only under the published rule
+\* synod: accept dead-branch Run `i = 50 /\ ReceiveResponse("c2", Response("r2", 2, B))`: only under the published rule
+\* synod: accept dead-branch Run `i = 51 /\ ReceiveResponse("c2", Response("r3", 2, B))`: only under the published rule
+\* synod: accept dead-branch Run `i = 52 /\ ReceiveResponse("c2", Response("r4", 2, B))`: only under the published rule
+\* synod: accept dead-action Confirmations: the quick models of StaysStable leave it out
+\* synod: accept dead-action Order: the quick models of StaysStable leave it out
+\* synod: accept dead-action ReceiveResponse: the quick models of StaysStable leave it out
 =============================================================================

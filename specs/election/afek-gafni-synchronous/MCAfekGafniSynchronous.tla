@@ -32,4 +32,6 @@ ThreeIdentities == {(n1 :> 1) @@ (n2 :> 2) @@ (n3 :> 3)}
 \* All arrangements.
 FourIdentities == {f \in [Four -> 1..4] : \A p, q \in Four : f[p] = f[q] => p = q}
 OneArrangement == {(n1 :> 2) @@ (n2 :> 1) @@ (n3 :> 4) @@ (n4 :> 3)}
+
+\* synod: accept dead-action Sleep: the quick models of TheLargestWins leave it out
 =============================================================================

@@ -97,5 +97,6 @@ StagedSpec == Init /\ [][Staged]_vars /\ WF_vars(Staged)
 TwoAreInside == <>(~ MutualExclusion)
 
 \* synod: accept dead-action Yield: in the quick models, only obliging processes get an Inquire
-\* synod: accept dead-branch ReceiveInquire: in the quick models, each Inquire is obeyed at once
+\* synod: accept dead-branch ReceiveInquire `/\ chan' = c /\ UNCHANGED <<grants, inquiries>>`: in the quick models, each Inquire is obeyed at once
+\* synod: accept dead-branch ReceiveInquire `/\ inquiries' = [inquiries EXCEPT ![p] = @ \cup {q}] /\ chan' = c /\ U ...`: in the quick models, each Inquire is obeyed at once
 =============================================================================

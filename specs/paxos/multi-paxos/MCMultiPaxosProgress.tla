@@ -48,4 +48,6 @@ onlyTheLeaderApplies_Apply(p, d) ==
   /\ d.slot = applied[p] + 1
   /\ applied' = [applied EXCEPT ![p] = d.slot]
   /\ UNCHANGED <<maxBal, votes, chosen, table, snapshot, amnesia, slip, msgs, executed>>
+
+\* synod: accept dead-action InstallSnapshot: the quick models of ProgressOfBoth leave it out
 =============================================================================

@@ -84,4 +84,5 @@ ValueSymmetry == Permutations(Value)
 \* synod: accept dead-action AnswerQuery: no quick model takes Ask
 \* synod: accept dead-action ReceiveLearned: no quick model takes Ask
 \* synod: accept empty-domain AnswersAreTrue: no quick model takes Ask
+\* synod: accept unfalsifiable-invariant Agreement `learned[p] = learned[q]`: its quick models have at most one learner
 =============================================================================

@@ -77,4 +77,7 @@ waitsForSomethingToFollow_Accept(p, v) ==
   /\ value'    = [value EXCEPT ![p] = v]
   /\ Send([type |-> "Accept", n |-> Current(p), val |-> v])
   /\ UNCHANGED <<acceptor, round, learner>>
+
+\* synod: accept dead-action ReceiveAccepted: the quick models of Progress leave it out
+\* synod: accept dead-action Learn: the quick models of Progress leave it out
 =============================================================================

@@ -84,5 +84,27 @@ ScriptedSpec == ScriptedInit /\ [][ScriptedNext]_<<vars, at>>
 
 \* Were the script to get stuck half-way, TLC would report a deadlock.
 
-\* synod: accept dead-branch Script: the quick models that pass follow only its first eleven steps
+\* synod: accept dead-branch Script `i = 12 /\ TryNewBallot(p2, 1)`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 13 /\ SendNextBallot(p2)`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 14 /\ ReceiveNextBallot(p1, NextBallot(1))`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 15 /\ ReceiveNextBallot(p3, NextBallot(1))`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 16 /\ SendLastVote(p1)`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 17 /\ SendLastVote(p3)`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 18 /\ ReceiveLastVote(p2, LastVote(1, p1, NoBallot, BLANK))`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 19 /\ ReceiveLastVote(p2, LastVote(1, p3, NoBallot, BLANK))`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 20 /\ StartPollingMajoritySet(p2, {p1, p3}, d2)`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 21 /\ SendBeginBallot(p2, p3)`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 22 /\ ReceiveBeginBallot(p3, BeginBallot(p3, 1, d2))`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 23 /\ TryNewBallot(p3, 2)`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 24 /\ SendNextBallot(p3)`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 25 /\ ReceiveNextBallot(p1, NextBallot(2))`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 26 /\ ReceiveNextBallot(p2, NextBallot(2))`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 27 /\ ReceiveNextBallot(p3, NextBallot(2))`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 28 /\ SendLastVote(p1)`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 29 /\ SendLastVote(p2)`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 30 /\ SendLastVote(p3)`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 31 /\ ReceiveLastVote(p3, LastVote(2, p1, NoBallot, BLANK))`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 32 /\ ReceiveLastVote(p3, LastVote(2, p2, 0, d1))`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 33 /\ ReceiveLastVote(p3, LastVote(2, p3, 1, d2))`: past the steps of the quick models
+\* synod: accept dead-branch Script `i = 34 /\ StartPollingMajoritySet(p3, {p1, p2}, d2)`: past the steps of the quick models
 =============================================================================

@@ -167,6 +167,7 @@ class EveryEntryPointTest {
         kinds.remove(FindingKind.LOST_FAIRNESS);
         // The provers give it in the row "override".
         kinds.remove(FindingKind.UNUSED_JAVA_OVERRIDE);
+        kinds.addAll(List.of(FindingKind.UNFALSIFIABLE_INVARIANT, FindingKind.NO_STATE_CHANGE));
         assertThat(Fault.all()).extracting(Fault::id).containsAll(kinds.stream().map(FindingKind::id).toList());
     }
 
@@ -182,6 +183,8 @@ class EveryEntryPointTest {
     @Tag("sweep")
     Stream<DynamicTest> cells() throws IOException {
         return Fault.all().stream().flatMap(fault -> COLUMNS.stream()
+                // Only a model check has the vacuity analysis.
+                .filter(column -> !fault.where().equals("vacuity") || column.name().matches("check .*|@ModelCheck"))
                 .filter(column -> !column.exempt().containsKey(fault.id()) && !column.exempt().containsKey(fault.where()))
                 .map(column -> dynamicTest(fault.id() + " (" + fault.where() + ") in " + column.name(), () -> check(fault, column))));
     }

@@ -57,6 +57,13 @@ class VacuityCommandTest {
         config("Large.cfg", 5, "");
     }
 
+    private void manifest(String failing) throws IOException {
+        Files.writeString(folder.resolve("manifest.json"), """
+                {"sources": [], "authors": [], "tags": [], "modules": [{"path": "Tank.tla", "features": [], "models": [
+                  {"path": "Tank.cfg", "runtime": "00:00:01", "mode": "exhaustive search", "result": "success"},
+                  {"path": "%s", "runtime": "00:00:01", "mode": "exhaustive search", "result": "safety failure"}]}]}""".formatted(failing));
+    }
+
     private CommandRun check(Object... options) {
         return CommandRun.of(Stream.concat(Stream.of("check", folder, "--engine", "synod"), Stream.of(options)).toList());
     }
@@ -67,7 +74,8 @@ class VacuityCommandTest {
         assertThat(check().ending(0)).contains("warning: " + DEAD, "up to date");
         assertThat(check("--json").ending(0)).contains("\"id\" : \"dead-action\"", "\"line\" : 7");
         Path sarif = folder.resolve("out.sarif");
-        assertThat(check("--strict", "--sarif", sarif).ending(1)).contains(DEAD, "synod: accept dead-action Spill: REASON", "--strict");
+        assertThat(check("--strict", "--sarif", sarif).ending(1)).contains(DEAD, "synod: accept dead-action Spill `level > 3`: REASON",
+                "--strict");
         assertThat(new ObjectMapper().readTree(sarif.toFile()).findValuesAsText("ruleId")).containsExactly("dead-action");
         check("--strict", "--no-vacuity").ending(2);
     }
@@ -85,11 +93,45 @@ class VacuityCommandTest {
     }
 
     @Test
-    void whatAnyModelOfAModuleExercisesCounts() throws IOException {
+    void whatAnotherModelOfThePropertyExercisesCounts() throws IOException {
         check().ending(0);
         largeModel();
         assertThat(check("--strict").ending(0)).doesNotContain("Spill");
         assertThat(check("--model", "Tank").ending(0)).contains(DEAD);
+    }
+
+    @Test
+    void anActionCountsOnlyForThePropertiesOfTheModelThatTakesIt() throws IOException {
+        module("Natural == level >= 0\nBoth == Fits /\\ Natural");
+        config("Tank.cfg", 2, "INVARIANT Natural");
+        config("TankLarge.cfg", 5, "");
+        assertThat(check("--strict").ending(1)).contains("Spill is never taken", "no model that takes it checks Natural [dead-action]");
+        config("TankLarge.cfg", 5, "INVARIANT Both");
+        check("--strict").ending(0);
+    }
+
+    @Test
+    void aPropertyThatAModelViolatesIsNotVacuous() throws IOException {
+        module("Calm == level = 3 => Size < 4 /\\ level < 3");
+        config("Tank.cfg", 2, "INVARIANT Calm\n" + ACCEPT);
+        config("rough.cfg", 5, "INVARIANT Calm");
+        manifest("rough.cfg");
+        assertThat(check("--model", "*/Tank").ending(0)).contains("`level = 3` is never true");
+        check("--strict").ending(0);
+    }
+
+    @Test
+    void anAcceptanceCoversOneFindingAndEndsWithIt() throws IOException {
+        module("Odd == (level = 7 => Fits) /\\ (level = 8 => Fits)");
+        String accept = "\\* synod: accept vacuous-condition Odd";
+        config("Tank.cfg", 5, "INVARIANT Odd\n" + accept + ": too high");
+        assertThat(check("--strict").ending(1)).contains("fits 2 findings", "Odd `level = 7`: REASON", "Odd `level = 8`: REASON");
+        config("Tank.cfg", 5, "INVARIANT Odd\n" + accept + " `level = 7`: too high");
+        assertThat(check("--strict").ending(1)).contains("`level = 8` is never true").doesNotContain("`level = 7` is never true");
+        config("Tank.cfg", 5, "INVARIANT Odd\n" + accept + " `level = 7`: too high\n" + accept + " `level = 8`: higher");
+        assertThat(check("--strict").ending(0)).contains("2 vacuity findings accepted");
+        config("Tank.cfg", 2, "\\* synod: accept dead-action Spill `Leaky`: this tank is tight");
+        assertThat(check("--strict").ending(1)).contains("[obsolete-acceptance]", DEAD);
     }
 
     @Test
@@ -119,14 +161,11 @@ class VacuityCommandTest {
     }
 
     @Test
-    void aModelThatMustFailExercisesActionsButNotProperties() throws IOException {
+    void aModelThatMustFailExercisesActionsButNotOtherProperties() throws IOException {
         module("Rises == [][Spill => level' > level]_level\nHigh == level = 3 => Fits");
         config("Tank.cfg", 2, "INVARIANT High");
         config("spills.cfg", 5, "INVARIANT High PROPERTY Rises");
-        Files.writeString(folder.resolve("manifest.json"), """
-                {"sources": [], "authors": [], "tags": [], "modules": [{"path": "Tank.tla", "features": [], "models": [
-                  {"path": "Tank.cfg", "runtime": "00:00:01", "mode": "exhaustive search", "result": "success"},
-                  {"path": "spills.cfg", "runtime": "00:00:01", "mode": "exhaustive search", "result": "safety failure"}]}]}""");
+        manifest("spills.cfg");
         assertThat(check().ending(0)).contains("`level = 3` is never true").doesNotContain("dead-action");
         assertThat(check("--strict").ending(1)).contains("up to date").doesNotContain("dead-action");
         config("Tank.cfg", 2, ACCEPT);

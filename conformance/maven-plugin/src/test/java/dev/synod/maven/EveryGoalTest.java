@@ -32,10 +32,10 @@ class EveryGoalTest {
     /** Each goal with the ids, severities and places of the rows that do not apply. */
     private static final Map<String, List<String>> EXEMPT = new TreeMap<>(Map.of(
             "check", CHECKING, "coverage", CHECKING, "graph", CHECKING, "simulate", CHECKING,
-            "replay", List.of(), "mutate", List.of("not-honoured"),
-            "prove", List.of("cfg", "constants", "behaviour", "ignored-file"),
+            "replay", List.of("vacuity"), "mutate", List.of("not-honoured", "vacuity"),
+            "prove", List.of("cfg", "constants", "behaviour", "ignored-file", "vacuity"),
             // The other test also edits the algorithm's formula. The goal always counts states with TLC, which would run a class.
-            "explore", List.of("cfg", "behaviour", "ignored-file"),
+            "explore", List.of("cfg", "behaviour", "ignored-file", "vacuity"),
             // Without an error it serves the page of the command until it is stopped.
             "step", List.of("none", "warning")));
 
@@ -80,6 +80,8 @@ class EveryGoalTest {
         return Stream.of(rows).skip(1).flatMap(row -> {
             List<String> head = List.of(row.lines().findFirst().orElseThrow().split(" "));
             return EXEMPT.keySet().stream().filter(goal -> Collections.disjoint(EXEMPT.get(goal), head))
+                    // A simulation cannot show that no step changes the state.
+                    .filter(goal -> !(goal.equals("simulate") && head.contains("no-state-change")))
                     .filter(goal -> slow == (head.contains("warning") && List.of("coverage", "graph", "simulate").contains(goal)))
                     .map(goal -> dynamicTest(head.get(0) + " (" + head.get(2) + ") in " + goal,
                             () -> check(goal, head.get(0), head.contains("error"), written(rows[1], row))));

@@ -109,8 +109,10 @@ final class ActionPoints {
     }
 
     private Point branchPoint(Expr branch, Probe taken) {
-        return new Point(FindingKind.DEAD_BRANCH, branch.position(), Exercise.BRANCH, taken,
+        Point point = new Point(FindingKind.DEAD_BRANCH, branch.position(), Exercise.BRANCH, taken,
                 wording -> "the branch " + source.quote(branch) + " of " + source.owner(branch.position()) + wording.isNever("taken"));
+        point.part = source.quote(branch);
+        return point;
     }
 
     private Probe taken(Expr action, Probe guards) {
@@ -186,8 +188,10 @@ final class ActionPoints {
     }
 
     private Probe guard(Expr condition, boolean value, Surroundings around, Probe before) {
-        return before.child(Probe.Mode.ACTION, around.reached(value ? condition : Logic.not(condition)),
+        Probe probe = before.child(Probe.Mode.ACTION, around.reached(value ? condition : Logic.not(condition)),
                 wording -> source.quote(condition, wording.place()) + wording.isNever(Boolean.toString(value)) + around.qualifier());
+        probe.guard = source.quote(condition);
+        return probe;
     }
 
     /** Adds the points of an arm, which is an action, or else a value in an assignment. */

@@ -56,8 +56,15 @@ final class Gaps {
         String owner = source.owner(point.position);
         String message = point.usage.isEmpty() ? ofAction(point, same, wording) : ofProperty(point, owner, wording);
         String remedy = certain ? "Correct it, or check a model that exercises it" : "";
-        return new Exercise.Gap(point.key, owner,
+        Set<String> properties = same.stream().map(each -> each.property).filter(name -> !name.isEmpty()).collect(Collectors.toSet());
+        return new Exercise.Gap(point.key, owner, part(point, same), properties,
                 Finding.of(point.kind, Place.of(point.position), message + (certain ? "" : ", in " + searched), remedy), certain);
+    }
+
+    /** A dead action is accepted for its false guard, so that the acceptance ends if another guard becomes the cause. */
+    private static String part(Point point, List<Point> same) {
+        List<String> guards = same.stream().filter(Point::isOutermostGap).map(each -> each.probe.obstacle().guard).distinct().toList();
+        return point.kind == FindingKind.DEAD_ACTION && guards.size() == 1 ? guards.get(0) : point.part;
     }
 
     private boolean isMissed(Point point) {

@@ -5,6 +5,7 @@ import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
+import dev.synod.spec.Builtin;
 import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.analysis.VacuityAnalysis;
 import dev.synod.spec.finding.Finding;
@@ -14,15 +15,20 @@ import dev.synod.spec.finding.Severity;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.RandomChoices;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.Configuration;
+import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.tlc.Words;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -49,7 +55,11 @@ public final class ModelVacuity implements VacuityAnalysis {
     private final List<Point> points = new ArrayList<>();
     /** The points that say that a constraint is false. Here it is a witness that makes a finding. */
     private final List<Point> cuts = new ArrayList<>();
+    /** The point that some step changes the state, if the model has steps. No other model's witness counts for it. */
+    private final List<Point> change = new ArrayList<>();
+    private final Map<String, Set<String>> properties = new HashMap<>();
     private final Witnesses witnesses;
+    private final Falsification falsification;
     /** Many models may wait for a longer search. If memory is short, that begins again. */
     private SoftReference<Exploration> explored = new SoftReference<>(null);
     /** Why the states cannot be searched. */
@@ -73,11 +83,24 @@ public final class ModelVacuity implements VacuityAnalysis {
                     .findFirst().map(used -> "the model uses " + used.name() + " of module " + used.module());
         }
         model.behaviour().next().forEach(next -> known.addAll(UnusedActions.of(modules.root().spec(), source, next.expr())));
+        List<Claim> claims = new ArrayList<>();
         if (!model.behaviour().next().isEmpty() && failure.isEmpty()) {
             points.addAll(new ActionPoints(model, source, this::checkSize).of(model.behaviour().next().get(0).expr(), root));
             points.addAll(new PropertyPoints(source, new Vocabulary(model, configuration), root, this::checkSize)
                     .of(model, configuration));
+            for (Keyword keyword : List.of(Keyword.INVARIANT, Keyword.PROPERTY)) {
+                for (String name : configuration.names(keyword)) {
+                    Expr formula = Model.formula(model.engine(), name);
+                    claims.addAll(Claim.of(name, formula, keyword == Keyword.INVARIANT));
+                    properties.put(name, conjuncts(formula).collect(Collectors.toSet()));
+                }
+            }
+            // A model without properties claims nothing, and its check says so.
+            if (!properties.isEmpty()) {
+                change.add(change(model.behaviour().next().get(0).expr(), root));
+            }
         }
+        falsification = new Falsification(model, source, claims);
         if (!model.liveness().isEmpty()) {
             model.constraints().forEach(constraint -> cuts.add(cut(constraint, Probe.Mode.STATE, root)));
             model.actionConstraints().forEach(constraint -> cuts.add(cut(constraint, Probe.Mode.STEP, root)));
@@ -97,8 +120,31 @@ public final class ModelVacuity implements VacuityAnalysis {
                         + " behaviours that take them");
     }
 
+    private Point change(Expr next, Probe root) {
+        List<Expr> conditions = new ArrayList<>(model.actionConstraints());
+        conditions.add(Logic.not(Logic.and(source.spec.variables().stream()
+                .map(variable -> Logic.op(Builtin.UNCHANGED, Exprs.name(variable))).toList())));
+        if (!model.asksForLevel()) {
+            model.constraints().forEach(constraint -> conditions.add(Logic.op(Builtin.PRIME, constraint)));
+        }
+        boolean constrained = !model.constraints().isEmpty() || !model.actionConstraints().isEmpty();
+        return new Point(FindingKind.NO_STATE_CHANGE, Logic.unfolded(next).position(), "change",
+                root.child(Probe.Mode.STEP, Logic.and(conditions)), wording -> "the model never leaves its initial states: no step"
+                        + (constrained ? " within the constraints" : "") + " changes a variable");
+    }
+
+    /** Returns the positions of a property's conjuncts, so that a model which checks {@code A /\ B} counts as one that checks A. */
+    private static Stream<String> conjuncts(Expr property) {
+        Definition named = property.parts().isEmpty() ? Logic.callee(property) : null;
+        if (named != null) {
+            return conjuncts(named.body());
+        }
+        return property.is(Builtin.AND) || property.is(Builtin.ALWAYS) && property.parts().get(0).level().atMost(Level.STATE)
+                ? property.parts().stream().flatMap(ModelVacuity::conjuncts) : Stream.of(Point.key(property.position(), "conjunct"));
+    }
+
     private Stream<Point> allPoints() {
-        return Stream.concat(points.stream(), cuts.stream());
+        return Stream.of(points, cuts, change).flatMap(List::stream);
     }
 
     @Override
@@ -123,6 +169,7 @@ public final class ModelVacuity implements VacuityAnalysis {
         try {
             if (failure.isEmpty()) {
                 task.accept(exploration);
+                falsification.run(time.multipliedBy(4));
             }
         } catch (EvalException | LimitException e) {
             fail(e);
@@ -140,6 +187,7 @@ public final class ModelVacuity implements VacuityAnalysis {
             if (failure.isEmpty()) {
                 stopped = refutation.decide(allPoints().filter(point -> !exercised.contains(point.key) && wanted.test(point.key))
                         .flatMap(Point::withEnclosing).distinct().toList());
+                falsification.run(resources.time());
             }
         } catch (EvalException | LimitException e) {
             fail(e);
@@ -175,7 +223,8 @@ public final class ModelVacuity implements VacuityAnalysis {
     }
 
     private Set<String> exercised() {
-        return points.stream().filter(point -> point.probe.witnessed).map(point -> point.key).collect(Collectors.toSet());
+        return points.stream().filter(point -> point.probe.witnessed).map(point -> point.key)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private Exercise exercise(Optional<String> stopped) {
@@ -189,11 +238,19 @@ public final class ModelVacuity implements VacuityAnalysis {
             cuts.stream().filter(cut -> cut.probe.witnessed).forEach(cut -> gaps.add(Exercise.Gap.of(source.owner(cut.position),
                     Finding.of(cut.kind, Place.of(cut.position), cut.message.apply(new Wording(true, cut.position)),
                             "Bound the model in its actions"))));
+            change.stream().filter(point -> point.probe.refuted).forEach(point -> gaps.add(Exercise.Gap.of(source.spec.name(),
+                    Finding.of(point.kind, Place.of(point.position), point.message.apply(new Wording(true, point.position)),
+                            "Correct the initial predicate, the constants or the actions"))));
             gaps.addAll(missed());
+            Set<Position> missed = points.stream().filter(point -> !exercised.contains(point.key)).map(point -> point.position)
+                    .filter(position -> !position.equals(Position.NONE)).collect(Collectors.toSet());
+            gaps.addAll(falsification.gaps(part -> missed.contains(part.position())));
+            exercised.addAll(falsification.falsified());
+            pending.addAll(falsification.pending());
             allPoints().filter(point -> point.isPending() && !exercised.contains(point.key)).forEach(point -> pending.add(point.key));
         }
         failure.or(witnesses::problem).or(() -> stopped).ifPresent(why -> gaps.add(Exercise.Gap.undecided(source.spec.name(), why)));
-        return new Exercise(gaps.stream().distinct().toList(), exercised, pending, unexamined(exercised));
+        return new Exercise(gaps.stream().distinct().toList(), exercised, pending, unexamined(exercised), properties);
     }
 
     /** Returns the findings about the points without a witness. A sample that was still yielding witnesses gives only notes. */
@@ -204,7 +261,7 @@ public final class ModelVacuity implements VacuityAnalysis {
             return gaps;
         }
         return gaps.stream().map(gap -> gap.certain() ? gap
-                : new Exercise.Gap(gap.key(), gap.subject(), gap.finding().as(Severity.NOTE), false)).toList();
+                : gap.with(gap.finding().as(Severity.NOTE), false)).toList();
     }
 
     private Set<String> unexamined(Set<String> exercised) {
@@ -217,6 +274,7 @@ public final class ModelVacuity implements VacuityAnalysis {
         source.used.forEach(definition -> names.remove(definition.source().name()));
         points.stream().filter(point -> !exercised.contains(point.key) && !point.isOutermostGap())
                 .forEach(point -> names.add(source.owner(point.position)));
+        names.addAll(falsification.undecided());
         cuts.stream().filter(Point::isPending).forEach(cut -> names.add(source.owner(cut.position)));
         if (model.liveness().isEmpty()) {
             Stream.concat(model.constraints().stream(), model.actionConstraints().stream())

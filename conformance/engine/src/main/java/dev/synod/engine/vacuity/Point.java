@@ -26,17 +26,25 @@ final class Point {
     /** The property that the point belongs to, with the call by which it is reached. Empty for an action. */
     String usage = "";
 
+    /** The name of that property. */
+    String property = "";
+    /** The quoted text by which an acceptance names the point. */
+    String part = "";
     /** The end of the message if a string seems misspelt. */
     String hint = "";
 
     /** The detail tells apart the points at one position. */
     Point(FindingKind kind, Position position, String detail, Probe probe, Function<Wording, String> message) {
         this.kind = kind;
-        this.key = position.module() + ":" + position.line() + ":" + position.column() + "-" + position.endLine() + ":"
-                + position.endColumn() + " " + detail;
+        this.key = key(position, detail);
         this.position = position;
         this.probe = probe;
         this.message = message;
+    }
+
+    static String key(Position position, String detail) {
+        return position.module() + ":" + position.line() + ":" + position.column() + "-" + position.endLine() + ":" + position.endColumn()
+                + " " + detail;
     }
 
     /** Returns whether the point has no witness, though all around it have one. */

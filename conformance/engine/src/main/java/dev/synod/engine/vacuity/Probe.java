@@ -30,6 +30,8 @@ final class Probe {
     /** Says why an action is not taken, if this is the first of its probes without a witness. May return an empty text. */
     final Function<Wording, String> reason;
     final List<Probe> children = new ArrayList<>();
+    /** The quoted guard that the reason is about; may be empty. */
+    String guard = "";
     boolean witnessed;
     /** Whether a complete search has found no witness. */
     boolean refuted;

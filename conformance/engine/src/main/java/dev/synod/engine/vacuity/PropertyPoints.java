@@ -312,6 +312,7 @@ final class PropertyPoints {
             Point point = point(FindingKind.ABSENT_VALUE, comparison, "value " + operand.position(), match, at,
                     wording -> "the value " + source.quote(operand) + wording.isNever("matched") + " in " + source.quote(comparison)
                             + qualifier(at));
+            point.part = source.quote(operand) + " " + point.part;
             point.hint = foreign.map(vocabulary::hint).orElse("");
         }
     }
@@ -338,6 +339,8 @@ final class PropertyPoints {
                 at.guard().child(at.mode(), at.around().reached(witness)), message);
         point.enclosing = at.enclosing();
         point.usage = property + (call == null ? "" : ", through " + source.quote(call));
+        point.property = property;
+        point.part = source.quote(part) + (call == null ? "" : " " + source.quote(call));
         points.add(point);
         return point;
     }

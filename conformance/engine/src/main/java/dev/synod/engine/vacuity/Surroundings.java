@@ -70,6 +70,11 @@ record Surroundings(List<Layer> layers) {
         return Optional.of(new Surroundings(kept));
     }
 
+    Surroundings withoutStateConditions() {
+        return new Surroundings(layers.stream()
+                .filter(layer -> !(layer instanceof Before before) || before.condition().level() == Level.CONSTANT).toList());
+    }
+
     /** Returns the formula that says that the subformula is reached and true, for some values of the bound identifiers. */
     Expr reached(Expr formula) {
         return close(formula, false);

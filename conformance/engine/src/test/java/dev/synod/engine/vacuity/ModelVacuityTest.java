@@ -102,6 +102,34 @@ class ModelVacuityTest {
         assertFindings(COUNTER + "Next == Step | " + definitions, config, expected);
     }
 
+    @Tag("sweep")
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '?', textBlock = """
+            P == s = "busy" => x = x ; `x = x` seems true whatever the state is when
+            P == x < 4 /\\ (x < 3 \\/ x > 1) ; `x < 3 \\/ x > 1` seems true
+            P == x > 1 => x > 0 ; `x > 0` seems true
+            P == Cardinality({n \\in 1..2 : n <= x}) <= 2 ; seems true
+            P == \\E m, n \\in 1..2 : x + m = x + n ; seems true
+            P == Len(SelectSeq(<<x, x>>, LAMBDA n : n > 1)) >= 0 ; seems true
+            Same(u, v) == u = u | P == Same(x, s) ; in Same (used by P)
+            P == x < 1000000 /\\ x \\in Nat /\\ s \\in STRING /\\ IsFiniteSet({x}) ;
+            P == (s = "idle" \\/ s = "busy") /\\ (x = 0) = (s = "idle") ;
+            P == x * x * x # 1860867 ;
+            P == x \\div 1000 <= 1000 ;
+            P == x < 3 => ENABLED Step ;
+            """)
+    void invariantsThatCannotFail(String definitions, String expected) throws Exception {
+        assertFindings(COUNTER + "Next == Step | " + definitions, "INVARIANT P", expected);
+    }
+
+    @Test
+    void aModelThatNeverChangesItsStateIsReported() throws Exception {
+        String start = "CONSTANTS a, b | VARIABLE x | Init == x \\in 0..1 | C == x < 2 | ";
+        assertFindings(start + "Next == x' = x * x", "INVARIANT C", "never leaves its initial states");
+        assertFindings(start + "Next == x' \\in {x, 2}", "INVARIANT C CONSTRAINT C", "no step within the constraints");
+        assertFindings(start + "Next == x' = 1 - x", "INVARIANT C", null);
+    }
+
     @Test
     void symmetryHidesNoWitness() throws Exception {
         assertFindings("""
@@ -140,7 +168,7 @@ class ModelVacuityTest {
 
     @Test
     void anInfiniteModelEndsAtTheLastWitness() throws Exception {
-        assertFindings(COUNTER + "Next == Step \\/ (x' = x + 1 /\\ s' = s) | P == x = 500 => x > 0", "INVARIANT P", null);
+        assertFindings(COUNTER + "Next == Step \\/ (x' = x + 1 /\\ s' = s) | P == x = 500 => s = \"busy\"", "INVARIANT P", null);
     }
 
     private void assertFindings(String module, String config, String expected) throws Exception {

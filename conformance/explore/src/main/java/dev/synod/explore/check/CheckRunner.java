@@ -14,6 +14,7 @@ import dev.synod.tlc.check.StopOnShutdown;
 import dev.synod.tlc.check.TlcOptions;
 import dev.synod.tlc.check.Vacuity;
 import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelExtras;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ public record CheckRunner(CheckSettings settings, ModelChecker engine, TlcOption
             for (int at = 0; at < models.size(); at++) {
                 CheckedModel explained = new Explanations(settings, engine, options).of(report.models().get(at));
                 checker.amendLastRun(explained);
-                CheckedModel found = explained.of(models.get(at));
+                CheckedModel found = explained.of(models.get(at)).with(ModelExtras.pairing(models.get(at)).stream().toList());
                 reports.add(counterexamples == null ? found : CounterexampleFile.write(found, counterexamples, settings.library()));
             }
             return presenter.present(CheckedModels.of(reports, report.duration()));

@@ -5,6 +5,7 @@ import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
 import dev.synod.spec.finding.Severity;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,9 +16,11 @@ import org.jspecify.annotations.NullMarked;
  * @param exercised  the keys that have a witness
  * @param pending    the keys for which a longer search may still find one
  * @param unexamined the definitions that may have findings which this model does not show, for example because it does not use them
+ * @param properties the positions of the conjuncts of each invariant and property, which identify them across models
  */
 @NullMarked
-public record Exercise(List<Gap> gaps, Set<String> exercised, Set<String> pending, Set<String> unexamined) {
+public record Exercise(List<Gap> gaps, Set<String> exercised, Set<String> pending, Set<String> unexamined,
+        Map<String, Set<String>> properties) {
 
     /** The last word of an action's key. */
     public static final String ACTION = "action";
@@ -27,11 +30,17 @@ public record Exercise(List<Gap> gaps, Set<String> exercised, Set<String> pendin
     /**
      * A finding of the vacuity analysis.
      *
-     * @param key     empty if no other model can make up for the finding
-     * @param subject the definition or module by whose name the finding is accepted
-     * @param certain false if the search was incomplete
+     * @param key        empty if no other model can make up for the finding
+     * @param subject    the definition or module by whose name the finding is accepted
+     * @param part       the quoted text that tells the finding from others of its kind and subject; may be empty
+     * @param properties the properties that the finding is about; none for an action or branch
+     * @param certain    false if the search was incomplete
      */
-    public record Gap(String key, String subject, Finding finding, boolean certain) {
+    public record Gap(String key, String subject, String part, Set<String> properties, Finding finding, boolean certain) {
+        /** Returns this gap with other words or another certainty. */
+        public Gap with(Finding other, boolean sure) {
+            return new Gap(key, subject, part, properties, other, sure);
+        }
 
         /** Returns whether the search ended too early for this to be more than a note. */
         public boolean tentative() {
@@ -40,12 +49,12 @@ public record Exercise(List<Gap> gaps, Set<String> exercised, Set<String> pendin
 
         /** Returns a finding that does not depend on a search. */
         public static Gap of(String subject, Finding finding) {
-            return new Gap("", subject, finding, true);
+            return new Gap("", subject, "", Set.of(), finding, true);
         }
 
         /** Returns the finding that the analysis of a model could not be made or finished. */
         public static Gap undecided(String module, String reason) {
-            return new Gap("", module, Finding.of(FindingKind.VACUITY_UNDECIDED, Place.of(module + ".tla"),
+            return new Gap("", module, "", Set.of(), Finding.of(FindingKind.VACUITY_UNDECIDED, Place.of(module + ".tla"),
                     "the vacuity analysis is incomplete: " + reason, ""), false);
         }
     }
@@ -56,6 +65,12 @@ public record Exercise(List<Gap> gaps, Set<String> exercised, Set<String> pendin
         exercised = Set.copyOf(exercised);
         pending = Set.copyOf(pending);
         unexamined = Set.copyOf(unexamined);
+        properties = Map.copyOf(properties);
+    }
+
+    /** Returns this result with other findings. */
+    public Exercise with(List<Gap> others) {
+        return new Exercise(others, exercised, pending, unexamined, properties);
     }
 
     /** Returns whether a key names an action or a branch. */
@@ -65,6 +80,6 @@ public record Exercise(List<Gap> gaps, Set<String> exercised, Set<String> pendin
 
     /** Returns the result for a model that cannot be analyzed. */
     public static Exercise undecided(String module, String reason) {
-        return new Exercise(List.of(Gap.undecided(module, reason)), Set.of(), Set.of(), Set.of());
+        return new Exercise(List.of(Gap.undecided(module, reason)), Set.of(), Set.of(), Set.of(), Map.of());
     }
 }

@@ -151,7 +151,6 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
     private List<Finding> notesOfExtras() {
         ModelExtras extras = ModelExtras.of(given);
         List<Finding> notes = new ArrayList<>();
-        ModelExtras.pairing(given).ifPresent(notes::add);
         if (!extras.options().isEmpty()) {
             notes.add(Finding.of(FindingKind.CHECKER_NOTE, "checked with the manifest's options " + extras.options()));
         }

@@ -84,10 +84,16 @@ public final class Vacuity {
         }
     }
 
-    /** Returns whether a model has a configuration file of its own, and must fail in its search. */
+    /** Returns whether a model must fail in its search. */
     private static boolean isNegative(Model model) {
-        return model.refusal().isEmpty() && model.config().line().isEmpty() && !isAnalyzed(model)
-                && model.expectation().result() != ExpectedResult.ASSUMPTION_FAILURE;
+        ExpectedResult expected = model.expectation().result();
+        return model.refusal().isEmpty() && expected != ExpectedResult.SUCCESS && expected != ExpectedResult.UNKNOWN
+                && expected != ExpectedResult.ASSUMPTION_FAILURE;
+    }
+
+    /** The steps of a sibling do not count: they are those of a specification mutant. */
+    private static boolean hasOwnFile(Model model) {
+        return model.config().line().isEmpty();
     }
 
     private static boolean isAnalyzed(Model model) {
@@ -139,12 +145,21 @@ public final class Vacuity {
         Union union = new Union(passed.keySet().stream().map(this::member).toList());
         for (Map.Entry<VacuityRun, CheckedModel> failed : failedAsExpected.entrySet()) {
             VacuityRun run = failed.getKey();
-            if (union.lacksStepsIn(run.readFiles())) {
+            List<String> violated = failed.getValue().outcome().orElseThrow().properties();
+            boolean forSteps = hasOwnFile(failed.getValue().model())
+                    && union.lacks(run.readFiles(), gap -> Union.isAboutStep(gap.finding()));
+            boolean forProperty = violated.size() == 1 && union.lacks(run.readFiles(), gap -> gap.properties().contains(violated.get(0)));
+            if (forSteps || forProperty) {
                 await(submit(() -> {
                     run.analyzeOnce();
                     return run;
                 }));
+            }
+            if (forSteps) {
                 union.includeSteps(run.member(failed.getValue()));
+            }
+            if (forProperty) {
+                union.includeViolation(run.member(failed.getValue()), violated.get(0));
             }
         }
         return union;
@@ -162,7 +177,7 @@ public final class Vacuity {
         Started task = started.get(report.model());
         List<Finding> findings = report.findings().stream().filter(finding -> Acceptance.OF_ANALYSIS.contains(finding.kind())
                 || finding.kind() == FindingKind.OBSOLETE_ACCEPTANCE).toList();
-        boolean counts = isAnalyzed(other) || isNegative(other) && findings.stream().anyMatch(Union::isAboutStep);
+        boolean counts = isAnalyzed(other) || isNegative(other) && (hasOwnFile(other) || !findings.stream().allMatch(Union::isAboutStep));
         return task != null && passed.containsKey(task.run()) && !findings.isEmpty() && counts
                 && Files.isReadable(other.module()) && Files.isReadable(other.config().source()) && task.run().shares(findings, other);
     }

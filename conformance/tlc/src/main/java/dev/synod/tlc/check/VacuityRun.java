@@ -188,7 +188,7 @@ final class VacuityRun {
         List<Exercise.Gap> gaps = new ArrayList<>(known.gaps());
         checked.warnings().stream().filter(finding -> Acceptance.OF_CHECKS.contains(finding.kind()))
                 .forEach(finding -> gaps.add(Exercise.Gap.of(given.moduleName(), finding)));
-        return new Union.Member(files(), new Exercise(gaps, known.exercised(), known.pending(), known.unexamined()));
+        return new Union.Member(files(), known.with(gaps));
     }
 
     /** Returns the model's files, which are read at the first call. */

@@ -45,7 +45,7 @@ final class VacuityVerdict {
         for (Exercise.Gap gap : findings.open()) {
             Finding found = gap.finding();
             reasons.add(new Finding(found.kind(), Severity.ERROR, found.place(), found.message(),
-                    "To accept it, write " + Acceptance.template(found.kind().id(), gap.subject())));
+                    "To accept it, write " + Acceptance.template(gap)));
         }
         boolean certain = !findings.faulty().isEmpty() || findings.open().stream().anyMatch(Exercise.Gap::certain);
         ModelVerdict failure = certain ? ModelVerdict.UNEXPECTED : ModelVerdict.UNDECIDED;

@@ -17,9 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** A comment in a configuration or module that accepts the findings of one kind about one definition or module. */
+/**
+ * A comment in a configuration or module that accepts one finding about a definition or module.
+ *
+ * @param part the quoted text that the finding is about; empty for the only finding of this kind and subject
+ */
 @NullMarked
-public record Acceptance(Path file, Place place, FindingKind kind, String subject, String reason) {
+public record Acceptance(Path file, Place place, FindingKind kind, String subject, String part, String reason) {
 
     /** The kinds that loading or the model checker finds, and that also mean that a property checks little. */
     public static final Set<FindingKind> OF_CHECKS = Set.of(FindingKind.CONSTANT_PROPERTY, FindingKind.INITIAL_PROPERTY,
@@ -28,14 +32,19 @@ public record Acceptance(Path file, Place place, FindingKind kind, String subjec
     /** The kinds that the vacuity analysis finds. */
     public static final Set<FindingKind> OF_ANALYSIS = Set.of(FindingKind.DEAD_ACTION, FindingKind.DEAD_BRANCH, FindingKind.UNUSED_ACTION,
             FindingKind.VACUOUS_CONDITION, FindingKind.EMPTY_DOMAIN, FindingKind.ABSENT_VALUE, FindingKind.LIVENESS_UNDER_CONSTRAINT,
-            FindingKind.FALSE_INSTANCE_ASSUMPTION, FindingKind.RANDOM_VALUE, FindingKind.VACUITY_UNDECIDED);
+            FindingKind.FALSE_INSTANCE_ASSUMPTION, FindingKind.RANDOM_VALUE, FindingKind.VACUITY_UNDECIDED,
+            FindingKind.UNFALSIFIABLE_INVARIANT, FindingKind.NO_STATE_CHANGE);
 
     private static final Pattern MARK = Pattern.compile("(?i)\\bsynod\\h*:\\h*accept\\b(.*?)(?:\\*+\\)|$)");
-    private static final Pattern FORM = Pattern.compile("\\h+(\\S+)\\h+(\\S+?)\\h*:\\h*(\\H.*?)\\h*");
+    private static final Pattern FORM = Pattern.compile("\\h+(\\S+)\\h+(\\S+?)((?:\\h+`[^`]*`)*)\\h*:\\h*(\\H.*?)\\h*");
     private static final String PLACEHOLDER = "REASON";
 
     /** Returns the comment that accepts a finding. */
-    public static String template(String id, String subject) {
+    public static String template(Exercise.Gap gap) {
+        return template(gap.finding().kind().id(), (gap.subject() + " " + gap.part()).strip());
+    }
+
+    private static String template(String id, String subject) {
         return "\\* synod: accept " + id + " " + subject + ": " + PLACEHOLDER;
     }
 
@@ -55,7 +64,7 @@ public record Acceptance(Path file, Place place, FindingKind kind, String subjec
 
     private static Optional<Acceptance> parse(Path file, Place place, String text, Consumer<Finding> malformed) {
         Matcher form = FORM.matcher(text);
-        if (!form.matches() || form.group(3).equals(PLACEHOLDER)) {
+        if (!form.matches() || form.group(4).equals(PLACEHOLDER)) {
             malformed.accept(Finding.of(FindingKind.INVALID_ACCEPTANCE, place, "an acceptance needs an id, a name and a reason on one line",
                     "Write " + template("ID", "NAME")));
             return Optional.empty();
@@ -66,14 +75,16 @@ public record Acceptance(Path file, Place place, FindingKind kind, String subjec
             malformed.accept(Finding.of(FindingKind.INVALID_ACCEPTANCE, place, form.group(1) + " is not the id of a vacuity finding",
                     "Use one of " + kinds.stream().map(FindingKind::id).collect(Collectors.joining(", "))));
         }
-        return kind.map(known -> new Acceptance(file, place, known, form.group(2), form.group(3)));
+        return kind.map(known -> new Acceptance(file, place, known, form.group(2), form.group(3).strip(), form.group(4)));
     }
 
     boolean isInModule() {
         return file.toString().endsWith(".tla");
     }
 
-    boolean accepts(Exercise.Gap gap) {
-        return gap.finding().kind() == kind && gap.subject().equals(subject);
+    /** Returns whether this may be meant for a finding. Only a complete search knows which guard keeps an action from being taken. */
+    boolean fits(Exercise.Gap gap) {
+        return gap.finding().kind() == kind && gap.subject().equals(subject)
+                && (part.isEmpty() || part.equals(gap.part()) || kind == FindingKind.DEAD_ACTION && !gap.certain());
     }
 }

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,9 +31,12 @@ public final class Union {
     public record Findings(List<Gap> open, List<Finding> accepted, List<Finding> faulty) { }
 
     private final List<Member> members;
-    private final Set<String> exercised = new HashSet<>();
+    private final Evidence all = new Evidence();
+    private final Evidence passing = new Evidence();
+    /** A check without the deep models needs an acceptance even if one of them has a witness. */
+    private final Evidence quick = new Evidence();
 
-    /** Combines models. */
+    /** Combines models that have passed. */
     public Union(List<Member> members) {
         this.members = List.copyOf(members);
         members.forEach(this::include);
@@ -41,19 +44,28 @@ public final class Union {
 
     /** Adds what a model has exercised in a longer search. */
     public void include(Member member) {
-        member.exercise().exercised().forEach(key -> exercised.add(member.files().qualified(key)));
+        all.add(member.files(), member.exercise());
+        passing.add(member.files(), member.exercise());
+        if (!member.files().deep) {
+            quick.add(member.files(), member.exercise());
+        }
     }
 
-    /** Adds the actions and branches that a failing model takes. Its bug does not make a property of another model less vacuous. */
+    /** Adds the actions and branches that a failing model takes. */
     public void includeSteps(Member failing) {
-        failing.exercise().exercised().stream().filter(Exercise::isOfStep).forEach(key -> exercised.add(failing.files().qualified(key)));
+        all.addSteps(failing.files(), failing.exercise());
     }
 
-    /** Returns whether one of some files has an action or branch that no model takes, and that is not accepted. */
-    public boolean lacksStepsIn(ModelFiles files) {
+    /** Adds that a failing model violates a property. */
+    public void includeViolation(Member failing, String property) {
+        all.addViolation(failing.files(), failing.exercise(), property);
+    }
+
+    /** Returns whether one of some files has a finding that passes a test, that no model makes up for, and that is not accepted. */
+    public boolean lacks(ModelFiles files, Predicate<Gap> test) {
         return members.stream().anyMatch(member -> member.exercise().gaps().stream()
-                .filter(gap -> isAboutStep(gap.finding()) && files.shares(gap.finding(), member.files()))
-                .anyMatch(gap -> !exercised.contains(member.files().qualified(gap.key())) && acceptance(member, gap).isEmpty()));
+                .filter(gap -> test.test(gap) && files.shares(gap.finding(), member.files()))
+                .anyMatch(gap -> !all.covers(member.files(), member.exercise(), gap) && !isSurelyAccepted(member, gap)));
     }
 
     /** Returns whether a finding is about an action or branch that is not taken. */
@@ -63,7 +75,7 @@ public final class Union {
 
     /** Returns the keys that no model has exercised, and that a longer search of one may. */
     public Set<String> pending(Member member) {
-        return member.exercise().pending().stream().filter(key -> !exercised.contains(member.files().qualified(key)))
+        return member.exercise().pending().stream().filter(key -> !all.covers(member.files(), member.exercise(), key))
                 .collect(Collectors.toSet());
     }
 
@@ -71,7 +83,7 @@ public final class Union {
     public boolean awaits(Member member) {
         Set<String> pending = pending(member).stream().map(member.files()::qualified).collect(Collectors.toSet());
         return !pending.isEmpty() && members.stream().anyMatch(other -> other.exercise().gaps().stream()
-                .anyMatch(gap -> pending.contains(other.files().qualified(gap.key())) && acceptance(other, gap).isEmpty()));
+                .anyMatch(gap -> pending.contains(other.files().qualified(gap.key())) && !isSurelyAccepted(other, gap)));
     }
 
     /** Returns a model with a finding that its search is unfinished, if it is and no other finding says so. */
@@ -82,31 +94,43 @@ public final class Union {
         }
         List<Gap> gaps = new ArrayList<>(known.gaps());
         gaps.add(Gap.undecided(module, "its search did not cover all states"));
-        return new Member(member.files(), new Exercise(gaps, known.exercised(), known.pending(), known.unexamined()));
+        return new Member(member.files(), known.with(gaps));
     }
 
     /** Returns what is reported for a model. */
     public Findings findings(Member member) throws IOException {
-        Findings all = new Findings(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(member.files().malformed));
+        Findings findings = new Findings(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(member.files().malformed));
         for (Gap gap : remaining(member)) {
-            Finding found = gap.finding();
-            Optional<Acceptance> acceptance = acceptance(member, gap);
-            if (acceptance.isPresent()) {
-                all.accepted().add(Finding.of(FindingKind.ACCEPTED_FINDING, found.place(),
-                        found.message() + "; accepted as " + found.kind().id() + ": " + acceptance.get().reason(), ""));
-            } else if (gap.certain() && isUnsettledElsewhere(gap, member)) {
-                all.open().add(new Gap(gap.key(), gap.subject(), found.as(Severity.NOTE), false));
-            } else {
-                all.open().add(gap);
+            Finding found = withProperties(gap, member);
+            List<Acceptance> fitting = fitting(member, gap);
+            long rivals = fitting.isEmpty() ? 0 : findingsFor(fitting, member, gap);
+            if (!fitting.isEmpty() && rivals <= fitting.size()) {
+                findings.accepted().add(Finding.of(FindingKind.ACCEPTED_FINDING, found.place(),
+                        found.message() + "; accepted as " + found.kind().id() + ": " + fitting.get(0).reason(), ""));
+                continue;
+            } else if (!fitting.isEmpty() && gap.certain()) {
+                findings.faulty().add(Finding.of(FindingKind.INVALID_ACCEPTANCE, fitting.get(0).place(), "the acceptance fits " + rivals
+                        + " findings, so it accepts none", "Write one for each that is intended, as a strict check prints it"));
             }
+            findings.open().add(gap.certain() && isUnsettledElsewhere(gap, member) ? gap.with(found.as(Severity.NOTE), false)
+                    : gap.with(found, gap.certain()));
         }
         for (Acceptance acceptance : member.files().acceptances) {
             if (isObsolete(acceptance, member)) {
-                all.faulty().add(Finding.of(FindingKind.OBSOLETE_ACCEPTANCE, acceptance.place(), "the acceptance is obsolete: there is no"
-                        + " finding " + acceptance.kind().id() + " about " + acceptance.subject(), "Remove it, or correct its id or name"));
+                findings.faulty().add(Finding.of(FindingKind.OBSOLETE_ACCEPTANCE, acceptance.place(), "the acceptance is obsolete: there"
+                        + " is no finding " + acceptance.kind().id() + " about " + (acceptance.subject() + " " + acceptance.part()).strip(),
+                        "Remove it, or correct its id or name"));
             }
         }
-        return all;
+        return findings;
+    }
+
+    /** Names the properties that an action is missing for, if other models take it. */
+    private Finding withProperties(Gap gap, Member member) {
+        Finding found = gap.finding();
+        List<String> unchecked = all.unchecked(member.files(), member.exercise(), gap.key());
+        return unchecked.isEmpty() ? found : new Finding(found.kind(), found.severity(), found.place(),
+                found.message() + "; no model that takes it checks " + String.join(", ", unchecked), found.remedy());
     }
 
     /** Returns whether another model, whose search ended early, may well exercise what a finding is about. */
@@ -115,14 +139,41 @@ public final class Union {
                 && other.files().shares(gap.finding(), member.files()) && other.exercise().gaps().stream().anyMatch(Gap::tentative));
     }
 
-    private static Optional<Acceptance> acceptance(Member member, Gap gap) {
-        return member.files().acceptances.stream().filter(acceptance -> acceptance.accepts(gap)).findFirst();
+    /** Returns the acceptances that may be meant for a finding: those that quote it, or else those that quote nothing. */
+    private static List<Acceptance> fitting(Member member, Gap gap) {
+        List<Acceptance> fitting = member.files().acceptances.stream().filter(acceptance -> acceptance.fits(gap)).toList();
+        List<Acceptance> quoting = fitting.stream().filter(acceptance -> !acceptance.part().isEmpty()).toList();
+        return quoting.isEmpty() ? fitting : quoting;
+    }
+
+    /** Returns whether a finding is accepted whatever other models show. */
+    private static boolean isSurelyAccepted(Member member, Gap gap) {
+        List<Acceptance> fitting = fitting(member, gap);
+        return !fitting.isEmpty()
+                && member.exercise().gaps().stream().filter(other -> fitting(member, other).equals(fitting)).count() <= fitting.size();
+    }
+
+    /** Counts the findings of all models that compete with one for the same acceptances. One from a sample takes none from another. */
+    private long findingsFor(List<Acceptance> fitting, Member member, Gap gap) throws IOException {
+        Set<Object> rivals = new HashSet<>(Set.of(identity(gap)));
+        for (Member user : members) {
+            // A configuration's acceptance is for that model alone.
+            if (user.files().equals(member.files()) || fitting.stream().allMatch(Acceptance::isInModule)) {
+                remaining(user).stream().filter(other -> other.certain() && fitting(user, other).equals(fitting))
+                        .forEach(other -> rivals.add(identity(other)));
+            }
+        }
+        return rivals.size();
+    }
+
+    private static Object identity(Gap gap) {
+        return gap.key().isEmpty() ? gap.finding().place() : gap.key();
     }
 
     private List<Gap> remaining(Member member) throws IOException {
         List<Gap> gaps = new ArrayList<>();
         for (Gap gap : member.exercise().gaps()) {
-            if (!exercised.contains(member.files().qualified(gap.key())) && !isUsedElsewhere(gap, member)) {
+            if (!all.covers(member.files(), member.exercise(), gap) && !isUsedElsewhere(gap, member)) {
                 gaps.add(gap);
             }
         }
@@ -140,16 +191,14 @@ public final class Union {
         if (acceptance.kind() == FindingKind.VACUITY_UNDECIDED && !member.exercise().pending().isEmpty()) {
             return false;
         } else if (!acceptance.isInModule()) {
-            return isAnalyzed(member) && member.exercise().gaps().stream().noneMatch(acceptance::accepts)
+            return isAnalyzed(member) && member.exercise().gaps().stream().noneMatch(gap -> fitting(member, gap).contains(acceptance))
                     && !(member.exercise().unexamined().contains(acceptance.subject()) && !member.exercise().pending().isEmpty());
         }
         List<Member> users = members.stream().filter(other -> other.files().acceptances.contains(acceptance)).toList();
         for (Member user : users) {
             for (Gap gap : user.exercise().gaps()) {
-                // A check without the deep models needs the acceptance even if one of them has a witness.
-                if (acceptance.accepts(gap) && !isUsedElsewhere(gap, user) && users.stream()
-                        .filter(other -> user.files().deep || !other.files().deep)
-                        .noneMatch(other -> other.exercise().exercised().contains(gap.key()))) {
+                if (fitting(user, gap).contains(acceptance) && !isUsedElsewhere(gap, user)
+                        && !(user.files().deep ? passing : quick).covers(user.files(), user.exercise(), gap)) {
                     return false;
                 }
             }

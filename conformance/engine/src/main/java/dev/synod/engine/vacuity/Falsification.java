@@ -1,0 +1,297 @@
+package dev.synod.engine.vacuity;
+
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.Variable;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.vacuity.Witnesses.Node;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Sets;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.analysis.Exercise;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Asks whether each claim of the invariants can fail at all, by evaluating it on changed copies of reached states. Most fail on one of the
+ * first copies. Random copies can miss a rare bad state, so a claim is reported only if they have also matched each of its comparisons.
+ */
+@NullMarked
+final class Falsification {
+    private static final long SEED = 1;
+    /** Each round walks to more states. By the end of round n, a claim has been tried on n squared times this many copies. */
+    private static final int COPIES = 100;
+    private static final int ROUNDS = 12;
+    private static final int STEPS = 30;
+    private static final int APPLICABLE = 25;
+    private static final int MOST_INITIAL = 50;
+    /** A changed state may make a recursion endless or a power set huge. A claim is given up after a few such copies. */
+    private static final Duration FOR_A_COPY = Duration.ofMillis(200);
+    private static final int MOST_ABANDONED = 3;
+    private static final List<String> ORDERS = List.of("<", ">", "\\leq", "\\geq");
+    private static final List<String> IMPURE = List.of("Assert", "TLCGet", "TLCSet", "Print", "PrintT", "RandomElement");
+    private static final SetValue NEAR = Sets.interval(IntValue.of(-8), IntValue.of(8));
+
+    private final Model model;
+    private final Source source;
+    private final Evaluator evaluator;
+    private final Witnesses steps;
+    private final Random random = new Random(SEED);
+    private final ChangedStates changed;
+    private final List<Node> reached = new ArrayList<>();
+    private final Set<State> distinct = new HashSet<>();
+    private final List<Trial> trials = new ArrayList<>();
+    private final Set<String> falsified = new HashSet<>();
+    private int round;
+    private long deadline;
+
+    /** What is known of one claim. */
+    private final class Trial {
+        final Claim claim;
+        final Expr fails;
+        final List<Variable> read;
+        final Set<String> fields = new HashSet<>();
+        /** For each comparison that no copy has matched yet, the formula that says that it matches. */
+        final List<Expr> unmatched = new ArrayList<>();
+        final List<State> applicable = new ArrayList<>();
+        int examined;
+        int copies;
+        int defined;
+        int abandoned;
+
+        Trial(Claim claim) {
+            this.claim = claim;
+            fails = claim.fails();
+            read = Exprs.declared(fails).stream().map(symbol -> model.engine().variable(symbol)).filter(Objects::nonNull)
+                    .sorted((one, other) -> one.index() - other.index()).toList();
+            Exprs.reach(fails, new HashSet<>(), part -> {
+                if (part instanceof Expr.Index index && index.argument() instanceof Expr.Literal field) {
+                    fields.add(field.value().toString());
+                }
+            });
+        }
+    }
+
+    Falsification(Model model, Source source, List<Claim> claims) {
+        this.model = model;
+        this.source = source;
+        evaluator = new Evaluator(model.engine());
+        steps = new Witnesses(model, Probe.root(), List.of());
+        changed = new ChangedStates(random, model.engine().atoms().model("synod_foreign"));
+        for (Claim claim : claims) {
+            evaluator.watch().limit(FOR_A_COPY.toNanos());
+            Trial trial = new Trial(claim);
+            if (!trial.read.isEmpty() && !isOpaque(trial.fails) && !model.asksForLevel()) {
+                comparisons(claim.formula(), claim.around(), trial.unmatched);
+                trials.add(trial);
+            }
+        }
+        evaluator.watch().unlimited();
+    }
+
+    /** Returns whether a formula may fail only in states that changes do not make, or may have side effects. */
+    private static boolean isOpaque(Expr formula) {
+        return Logic.reaches(formula, part -> part.is(Builtin.ENABLED) || Logic.calls(part, "FiniteSets", "IsFiniteSet")
+                || IMPURE.stream().anyMatch(name -> Logic.calls(part, "TLC", name)));
+    }
+
+    private void comparisons(Expr expr, Surroundings around, List<Expr> found) {
+        Definition callee = Logic.callee(expr);
+        boolean equation = expr.is(Builtin.EQUAL) || expr.is(Builtin.UNEQUAL);
+        if (Logic.isFixed(expr) || expr instanceof Expr.Lambda || expr instanceof Expr.Except
+                || equation && Exprs.same(expr.parts().get(0), expr.parts().get(1))) {
+            return;
+        } else if (callee != null) {
+            comparisons(Exprs.unfold(callee, expr.parts()), around, found);
+        } else if (expr instanceof Expr.Let let) {
+            comparisons(let.body(), around.in(let), found);
+        } else if (expr instanceof Expr.Bind bind) {
+            Surroundings inside = around;
+            for (Expr.Range range : Logic.isBounded(bind) ? bind.ranges() : List.<Expr.Range>of()) {
+                inside = inside.over(range);
+            }
+            comparisons(Logic.isBounded(bind) ? bind.body() : Logic.TRUE, inside, found);
+        } else {
+            boolean membership = expr.is(Builtin.IN) || expr.is(Builtin.NOT_IN);
+            if (equation || membership || hasDistantBound(expr)) {
+                found.add(around.reached(Logic.op(membership ? Builtin.IN : Builtin.EQUAL, expr.parts().get(0), expr.parts().get(1))));
+            }
+            expr.parts().forEach(part -> comparisons(part, around, found));
+        }
+    }
+
+    /** Returns whether a formula compares a number with a constant that a few changes may not reach, as {@code Len(log) < 1000} does. */
+    private boolean hasDistantBound(Expr formula) {
+        try {
+            return ORDERS.stream().anyMatch(order -> Logic.calls(formula, "Naturals", order)) && formula.parts().stream()
+                    .anyMatch(side -> Logic.isFixed(side) ? !NEAR.contains(evaluator.value(side)) : side.level() == Level.CONSTANT);
+        } catch (EvalException | LimitException e) {
+            return true;
+        }
+    }
+
+    /** Goes on for at most some time. */
+    void run(Duration time) {
+        deadline = System.nanoTime() + time.toNanos();
+        steps.limit(time);
+        try {
+            for (; round < ROUNDS && !trials.isEmpty(); round++) {
+                walk();
+                trials.forEach(this::attempt);
+                trials.removeIf(this::isSettled);
+            }
+        } catch (EvalException | LimitException e) {
+            // The search for witnesses reports a model whose steps cannot be evaluated.
+            if (System.nanoTime() - deadline < 0 && !steps.isLate()) {
+                trials.clear();
+            }
+        } finally {
+            evaluator.watch().unlimited();
+            steps.unlimited();
+        }
+    }
+
+    private boolean isSettled(Trial trial) {
+        return falsified.contains(trial.claim.key()) || trial.abandoned >= MOST_ABANDONED;
+    }
+
+    /** Gives the next evaluation its time, or ends the run. */
+    private void allowOneEvaluation() {
+        LimitException.checkInterrupt();
+        if (System.nanoTime() - deadline > 0) {
+            throw new LimitException("the time is up");
+        }
+        evaluator.watch().limit(FOR_A_COPY.toNanos());
+    }
+
+    private void walk() {
+        if (reached.isEmpty()) {
+            trials.forEach(trial -> Exprs.reach(trial.fails, new HashSet<>(), this::learnConstant));
+            steps.initialStates(node -> add(node) && reached.size() >= MOST_INITIAL);
+        }
+        List<Node> choices = List.of();
+        for (int step = 0; step < STEPS * (round + 1) && !reached.isEmpty(); step++) {
+            choices = choices.isEmpty() ? reached : choices;
+            choices = steps.expand(choices.get(random.nextInt(choices.size()))).stream().filter(this::add).toList();
+        }
+    }
+
+    private void learnConstant(Expr part) {
+        if (part.level() == Level.CONSTANT && !(part instanceof Expr.Lambda) && Logic.isFixed(part)) {
+            allowOneEvaluation();
+            try {
+                changed.learn("", evaluator.value(part));
+            } catch (EvalException | LimitException e) {
+                // The check may never have needed its value.
+            }
+        }
+    }
+
+    private boolean add(Node node) {
+        if (!distinct.add(node.state())) {
+            return false;
+        }
+        reached.add(node);
+        model.engine().variables().forEach(variable -> changed.learn(variable.name(), node.state().get(variable)));
+        return true;
+    }
+
+    /** Changes states in which the claim applies, because they are the nearest to one in which it fails. */
+    private void attempt(Trial trial) {
+        Expr applies = trial.claim.applies();
+        for (; trial.examined < reached.size() && trial.applicable.size() < APPLICABLE * (round + 1); trial.examined++) {
+            State state = reached.get(trial.examined).state();
+            allowOneEvaluation();
+            if (isTrue(applies, state)) {
+                trial.applicable.add(state);
+            }
+        }
+        trial.examined = reached.size();
+        for (; trial.copies < COPIES * (round + 1) * (round + 1) && !isSettled(trial); trial.copies++) {
+            allowOneEvaluation();
+            State original = trial.applicable.isEmpty() || random.nextInt(4) == 0 ? reached.get(random.nextInt(reached.size())).state()
+                    : trial.applicable.get(random.nextInt(trial.applicable.size()));
+            try {
+                State copy = changed.of(original, trial.read, trial.fields);
+                if (holds(trial.fails, copy)) {
+                    falsified.add(trial.claim.key());
+                }
+                trial.defined++;
+                trial.unmatched.removeIf(match -> isTrue(match, copy));
+            } catch (EvalException e) {
+                // A copy in which the claim has no value shows nothing.
+            } catch (RuntimeException | StackOverflowError e) {
+                trial.abandoned++;
+            }
+        }
+    }
+
+    private boolean holds(Expr formula, State state) {
+        return evaluator.holds(formula, model.engine().top(), state, model.engine().unknown());
+    }
+
+    private boolean isTrue(Expr formula, State state) {
+        try {
+            return holds(formula, state);
+        } catch (EvalException | LimitException e) {
+            return false;
+        }
+    }
+
+    /** Returns the keys of the claims that some copy has falsified. */
+    Set<String> falsified() {
+        return falsified;
+    }
+
+    /** Returns the keys of the claims for which the time has not sufficed. */
+    List<String> pending() {
+        return round == ROUNDS ? List.of()
+                : trials.stream().filter(trial -> !isSettled(trial)).map(trial -> trial.claim.key()).toList();
+    }
+
+    /** Returns the definitions that these claims are in. */
+    List<String> undecided() {
+        return round == ROUNDS ? List.of() : trials.stream().map(trial -> source.owner(trial.claim.formula().position())).toList();
+    }
+
+    /** Returns a finding for each claim that nothing falsifies, unless a part of it has a finding of its own. */
+    List<Exercise.Gap> gaps(Predicate<Expr> hasFinding) {
+        Map<String, List<Trial>> byKey = new LinkedHashMap<>();
+        trials.forEach(trial -> byKey.computeIfAbsent(trial.claim.key(), key -> new ArrayList<>()).add(trial));
+        return byKey.values().stream().filter(same -> round == ROUNDS && same.stream().allMatch(trial -> trial.unmatched.isEmpty()
+                && !trial.applicable.isEmpty() && trial.defined > trial.copies / 4 && !Logic.reaches(trial.fails, hasFinding)))
+                .map(this::gap).toList();
+    }
+
+    private Exercise.Gap gap(List<Trial> same) {
+        Claim claim = same.get(0).claim;
+        String owner = source.owner(claim.formula().position());
+        String where = owner.equals(claim.property()) ? owner : owner + " (used by " + claim.property() + ")";
+        Set<String> properties = new LinkedHashSet<>(same.stream().map(trial -> trial.claim.property()).toList());
+        String quote = source.quote(claim.formula());
+        return new Exercise.Gap(claim.key(), owner, quote, properties, Finding.of(FindingKind.UNFALSIFIABLE_INVARIANT,
+                Place.of(claim.formula().position()), "in " + where + ", " + quote + " seems true whatever the state is"
+                        + claim.around().qualifier() + ": no changed copy of a reached state falsifies it (seed " + SEED + ")",
+                "Correct it, or check a model in which it can fail"), true);
+    }
+}
