@@ -7,7 +7,8 @@
  *
  * <p>{@code Exploration} finds most witnesses within a few hundred states. {@code Refutation} gives the negations of the remaining probes
  * to the model checker as invariants. {@code UnusedActions} and {@code InstanceAssumptions} need no states.
- * {@code Falsification} evaluates each {@code Claim} of an invariant on {@code ChangedStates}, for at most four times the exploration's time.
+ * {@code Falsification} evaluates each {@code Claim} of an invariant on {@code ChangedStates}, for at most four times the
+ * exploration's time.
  *
  * <p>The engine looks for a witness of each part, and stops when all have one. It has 0.25 s of processor time beside the check, or 6% of
  * a long check's time. If the engine made the check, in at most 10 s and 500,000 states, it gets twice that time and a second more, which
