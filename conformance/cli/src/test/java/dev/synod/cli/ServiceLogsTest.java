@@ -92,7 +92,9 @@ class ServiceLogsTest {
 
     @Test
     void aStepWithoutAnIdIsReported() throws IOException {
-        assertThat(replay(BY_ID, "{'e':'Start'}|{'id':1,'e':'Finish'}").ending(0)).contains("run.log:1 is a step without /id");
+        assertThat(replay(BY_ID, "{'e':'Start'}|{'id':1,'e':'Finish'}").ending(1)).contains("run.log:1 is a step without /id");
+        assertThat(replay(BY_ID, WHOLE + "{'e':'Finish'}|" + WHOLE).ending(0))
+                .contains("run.log:3 is a step without /id", "not checked if");
     }
 
     @Test

@@ -33,6 +33,8 @@ final class ObjectSplitter {
     private final LoadedMapping mapping;
     private final RunKeys keys;
     private final String file;
+    /** Whether the order of the lines is that of the steps. */
+    private final boolean inOrder;
     private final EventMapper mapper;
     private final PackedRecords.Dictionary dictionary;
     /** The runs that are not reported yet, in the order of their first lines. */
@@ -46,16 +48,19 @@ final class ObjectSplitter {
     private final Map<List<String>, List<Line>> preamble = new HashMap<>();
     /** The lines without an id that matter to every run. */
     private final List<Line> shared = new ArrayList<>();
+    /** The steps without an id. They belong to the runs that are open. */
+    private final List<Line> steps = new ArrayList<>();
     /** The skipped lines without an id before the first step. */
     private final List<Line> early = new ArrayList<>();
     private final Map<String, Line> lastOfNodes = new HashMap<>();
     private @Nullable Run latest;
-    private @Nullable Line firstStray;
 
     private static final class Run {
         private final List<String> id;
         private final RunLines lines = new RunLines();
         private boolean running;
+        /** The number of steps without an id before it began. */
+        private int stepsBefore;
         private long endedAt = Long.MAX_VALUE;
 
         Run(List<String> id, int use) {
@@ -69,7 +74,8 @@ final class ObjectSplitter {
         }
     }
 
-    ObjectSplitter(LoadedMapping mapping, RunKeys keys, String file, PackedRecords.Dictionary dictionary) {
+    ObjectSplitter(LoadedMapping mapping, RunKeys keys, String file, PackedRecords.Dictionary dictionary, boolean inOrder) {
+        this.inOrder = inOrder;
         this.mapping = mapping;
         this.keys = keys;
         this.file = file;
@@ -118,6 +124,7 @@ final class ObjectSplitter {
             runs.add(run);
         }
         run.running |= begins || step && !setup;
+        run.stepsBefore = run.lines.idle ? steps.size() : run.stepsBefore;
         run.lines.idle &= !(begins || step || setup || ends && run.lines.use == 1);
         if (ends && !run.lines.idle) {
             Stream.ofNullable(run.lines.end).forEach(run.lines.otherEnds::add);
@@ -143,10 +150,9 @@ final class ObjectSplitter {
     private void addWithoutId(Line line, boolean clockIsNoted) {
         JsonNode json = line.json();
         boolean marks = json.isObject() && (mapping.mayBeSetup(json) || keys.begins(json) || mapping.ends(json));
-        if (firstStray == null && !marks && mapping.isStep(json)) {
-            firstStray = line;
-        }
-        if (marks || !clockIsNoted || mapping.isStep(json) || json.isObject() && mapping.givesValues(json)) {
+        if (!marks && mapping.isStep(json)) {
+            steps.add(line);
+        } else if (marks || !clockIsNoted || json.isObject() && mapping.givesValues(json)) {
             shared.add(line);
         } else if (latest == null) {
             early.add(line);
@@ -177,9 +183,11 @@ final class ObjectSplitter {
         lines.object = keys.name(run.id);
         lines.shared = until == Long.MAX_VALUE ? shared : shared.stream().takeWhile(line -> line.position() < until).toList();
         lines.lastOfNodes = Map.copyOf(lastOfNodes);
-        lines.notes = firstStray == null || firstStray.position() > until ? notes : Stream.concat(notes.stream(), Stream.of(file + ":"
-                + firstStray.number() + " is a step without " + fields() + "; every such line is taken as a step of each run that has "
-                + "not ended")).toList();
+        int from = inOrder ? run.stepsBefore : 0;
+        lines.stepsWithoutId = steps.subList(from, steps.size()).stream().takeWhile(step -> step.position() < until).toList();
+        lines.notes = steps.isEmpty() || steps.get(0).position() > until ? notes : Stream.concat(notes.stream(), Stream.of(file + ":"
+                + steps.get(0).number() + " is a step without " + fields() + "; every such line is taken as a step of each run that has "
+                + "begun and not ended, and is not checked if there is none")).toList();
         return lines;
     }
 
@@ -189,7 +197,7 @@ final class ObjectSplitter {
 
     /** Reports the other runs, at least one, when the section has ended. */
     void finish(RunLines section, Consumer<RunLines> found) {
-        if (latest == null && firstStray != null) {
+        if (latest == null && !steps.isEmpty()) {
             throw mapping.error("/runs/by", "a field that no step of " + file + " has", "the field that names the run", "Correct it");
         }
         long lastEnd = runs.stream().filter(run -> !run.lines.idle).mapToLong(run -> run.endedAt).max().orElse(Long.MAX_VALUE);
@@ -229,7 +237,7 @@ final class ObjectSplitter {
 
     /** A step without an id belongs to the runs that have not ended, so there must be one. */
     private void requireRuns(long lastEnd) {
-        for (Line line : shared) {
+        for (Line line : Stream.concat(shared.stream(), steps.stream()).toList()) {
             JsonNode json = line.json();
             if (!mapping.keys().unordered && line.position() > lastEnd && json.isObject()
                     && (mapping.isStep(json) || mapping.mayBeSetup(json)) && !mapping.ends(json)) {

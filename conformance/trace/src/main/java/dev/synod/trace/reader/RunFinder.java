@@ -119,10 +119,7 @@ final class RunFinder {
     /** Takes the lines of a run in the logs that have its id, and what each log has of any other id. */
     private void report(String name, Map<String, RunLines> own, Map<String, RunLines> rest) {
         if (!RunRecords.isNoRun(mapping, own, unowned)) {
-            Map<String, Part> parts = new LinkedHashMap<>();
-            own.forEach((file, lines) -> parts.put(file, Part.of(lines)));
-            rest.forEach((file, lines) -> parts.putIfAbsent(file, Part.of(lines)));
-            hold(name, parts);
+            hold(name, Part.of(mapping, own, rest));
         }
     }
 

@@ -27,6 +27,8 @@ final class RunLines {
     @Nullable RunLines before;
     /** The lines that belong to several runs. */
     List<Line> shared = List.of();
+    /** The steps without an id that may belong to it. Unless they are in order, those from before it began are among them. */
+    List<Line> stepsWithoutId = List.of();
     /** The line with the greatest clock of each node, among those of all objects. */
     Map<String, Line> lastOfNodes = Map.of();
     /** The line that ends the run. */
@@ -70,8 +72,10 @@ final class RunLines {
         return all;
     }
 
-    Records records() {
+    /** Returns its records, with some of the steps without an id. */
+    Records records(List<Line> steps) {
         List<Line> all = unpacked();
+        all.addAll(steps);
         all.addAll(0, shared);
         all.sort(Comparator.comparingLong(Line::position));
         if (end != null) {

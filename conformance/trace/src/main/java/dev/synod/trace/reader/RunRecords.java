@@ -33,8 +33,21 @@ import org.jspecify.annotations.Nullable;
 final class RunRecords {
     /** The records in one log, lines of other objects whose clocks they may know, and further lines that end the run. */
     record Part(Supplier<Records> records, List<JsonNode> otherClocks, List<RunLines.Line> otherEnds) {
-        static Part of(RunLines lines) {
-            return new Part(lines::records, lines.lastOfNodes.values().stream().map(RunLines.Line::json).toList(), lines.otherEnds);
+        /** Takes the lines of a run in the logs that have its id, and what each log has of any other id. */
+        static Map<String, Part> of(LoadedMapping mapping, Map<String, RunLines> own, Map<String, RunLines> rest) {
+            Map<String, RunLines> logs = new LinkedHashMap<>(own);
+            rest.forEach(logs::putIfAbsent);
+            boolean reordered = mapping.keys().unordered || logs.size() > 1;
+            RunStart start = reordered && logs.values().stream().anyMatch(lines -> !lines.stepsWithoutId.isEmpty())
+                    ? new RunStart(mapping, own) : null;
+            Map<String, Part> parts = new LinkedHashMap<>();
+            logs.forEach((file, lines) -> {
+                List<RunLines.Line> steps = start == null ? lines.stepsWithoutId
+                        : lines.stepsWithoutId.stream().filter(step -> !start.isAfter(file, step)).toList();
+                parts.put(file, new Part(() -> lines.records(steps), lines.lastOfNodes.values().stream().map(RunLines.Line::json).toList(),
+                        lines.otherEnds));
+            });
+            return parts;
         }
     }
 
@@ -58,7 +71,7 @@ final class RunRecords {
     static RunRecords only(LoadedMapping mapping, InputStream in, String file) {
         List<RunLines> runs = new ArrayList<>();
         try (Records records = LogRecords.of(in, file, mapping.keys().syntax)) {
-            new RunSplitter(mapping, file, false, runs::add).split(records);
+            new RunSplitter(mapping, file, true, runs::add).split(records);
         }
         SkipWatch unowned = newWatch(mapping, file);
         runs.removeIf(lines -> isNoRun(mapping, Map.of(file, lines), unowned));
@@ -66,7 +79,7 @@ final class RunRecords {
             throw new TraceFormatException(file, 1, 0, runs.size() + " runs", "one run",
                     "Validate the file with synod replay, or write one file per run");
         }
-        RunRecords only = new RunRecords(mapping, Map.of(file, Part.of(runs.get(0))), pointer -> false);
+        RunRecords only = new RunRecords(mapping, Part.of(mapping, Map.of(file, runs.get(0)), Map.of()), pointer -> false);
         only.unowned = unowned;
         return only;
     }

@@ -39,7 +39,7 @@ final class RunSplitter {
     private boolean malformed;
     private int sections;
 
-    /** An eager splitter reports the objects that have ended without waiting for the end of their section. */
+    /** An eager splitter, for a log that is not merged with others, reports the objects that have ended before their section does. */
     RunSplitter(LoadedMapping mapping, String file, boolean eager, Consumer<RunLines> found) {
         this.mapping = mapping;
         this.keys = Objects.requireNonNullElse(mapping.keys().runs, RunKeys.NONE);
@@ -176,7 +176,7 @@ final class RunSplitter {
     private ObjectSplitter objectsWith(RunLines lines, int number) {
         ObjectSplitter splitter = objects;
         if (splitter == null) {
-            splitter = new ObjectSplitter(mapping, keys, file, dictionary);
+            splitter = new ObjectSplitter(mapping, keys, file, dictionary, eager && !mapping.keys().unordered);
             // The first section takes all of the preamble, so that none of it is lost.
             preamble.forEach(number == 1 ? splitter::add : splitter::addIfPresent);
             objects = splitter;

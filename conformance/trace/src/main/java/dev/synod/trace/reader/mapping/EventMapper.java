@@ -160,6 +160,15 @@ public final class EventMapper {
         return place == null || place.at() == null ? MissingNode.getInstance() : Pointers.at(json, place.at());
     }
 
+    /** Returns the time of a line; null if it has none that can be read. */
+    public EventDetails.Time timeOrNone(JsonNode json) {
+        try {
+            return mapping.keys().time == null ? null : mapping.keys().time.of(json);
+        } catch (Mismatch e) {
+            return null;
+        }
+    }
+
     /** Returns the node of a line that may have none. */
     public String nodeOrNone(JsonNode json, String action) {
         Place place = mapping.keys().node == null ? null : mapping.keys().node.of(action);
