@@ -292,7 +292,9 @@ class EveryEntryPointTest {
         }
         String expected = fault.where().equals("override") && column.name().startsWith("prove") ? "unused-java-override" : fault.id();
         String cell = fault.id() + " (" + fault.where() + ") in " + column.name() + ":\n" + said.text();
-        assertThat(idsIn(cell)).as(cell)
+        // A written run has no initial state, and without a translation its names are unknown.
+        String implied = fault.id().equals("untranslated-algorithm") ? "semantic-error" : "unlogged-initial-value";
+        assertThat(idsIn(cell).filter(id -> !id.equals(implied))).as(cell)
                 .containsExactlyElementsOf(expected.equals("none") ? List.of() : List.of(expected));
         assertThat(said.passed()).as(cell).isEqualTo(!fault.error() || column.lenient().containsKey(fault.id()));
     }
