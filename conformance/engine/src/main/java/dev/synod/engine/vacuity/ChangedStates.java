@@ -53,7 +53,7 @@ final class ChangedStates {
         } else if (value instanceof MapValue || value instanceof TupleValue) {
             FunctionValue function = (FunctionValue) value;
             function.keys().forEach(key -> {
-                add(key.kind().name(), key);
+                learn(path + "<>", key);
                 learn(path(path, key), function.apply(key));
             });
         }
@@ -102,9 +102,14 @@ final class ChangedStates {
             List<Value> filled = keys.stream().filter(key -> !isEmpty(function.apply(key))).toList();
             List<Value> preferred = named.isEmpty() ? filled : named;
             Value key = pick(preferred.isEmpty() || random.nextInt(8) == 0 ? keys : preferred);
+            if (key instanceof MapValue && random.nextBoolean()) {
+                // In a bag of messages, the messages are the keys.
+                return function.put(changedWithin(path + "<>", key, fields), function.apply(key));
+            }
             return function.with(key, changedWithin(path(path, key), function.apply(key), fields));
         }
-        return random.nextInt(8) == 0 ? foreign : changed(path, value);
+        Value outside = value instanceof IntValue && random.nextBoolean() ? IntValue.of(-1) : foreign;
+        return random.nextInt(4) == 0 ? outside : changed(path, value);
     }
 
     /** Returns whether a value has no number or name in it, like a network with empty channels. */
