@@ -225,7 +225,7 @@ final class Confirmation {
 
     private InvarianceClaim claim() {
         ResolvedSpec spec = induction.specification().resolved();
-        return InvarianceClaim.of(spec, spec.definition(invariant).orElseThrow());
+        return InvarianceClaim.withLemmas(spec, spec.definition(invariant).orElseThrow());
     }
 
     private boolean proves(InvarianceClaim claim, BiPredicate<String, Boolean> each) {

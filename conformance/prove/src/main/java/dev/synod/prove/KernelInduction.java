@@ -91,7 +91,7 @@ final class KernelInduction {
                 each.accept(one);
             }
         };
-        InvarianceClaim claim = Confirmation.sized(InvarianceClaim.of(spec, spec.definition(invariant).orElseThrow()), sizes);
+        InvarianceClaim claim = Confirmation.sized(InvarianceClaim.withLemmas(spec, spec.definition(invariant).orElseThrow()), sizes);
         refuted.values().stream().map(Refuting::judged).forEach(report);
         otherForms().forEach(report);
         if (whole || isProvedSoFar()) {

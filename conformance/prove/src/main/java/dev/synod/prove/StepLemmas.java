@@ -52,7 +52,7 @@ final class StepLemmas {
             return result;
         }
         ResolvedSpec spec = induction.specification().resolved();
-        Leaf theorems = InvarianceClaim.of(spec, spec.definition(invariant).orElseThrow()).leaf();
+        Leaf theorems = InvarianceClaim.withLemmas(spec, spec.definition(invariant).orElseThrow()).leaf();
         InductionResult all = result;
         Search.warmUp();
         for (ProofModule.Theorem lemma : induction.proof().lemmas()) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The temporal theorems of a module for automatic induction, as one leaf. Its facts are the module's assumptions and cited lemmas.
+ * The temporal theorems of a module for automatic induction, as one leaf. Its facts are the module's assumptions.
  *
  * @param invariant the name of the module's invariant, which the leaf may unfold
  */
@@ -29,12 +29,20 @@ import org.jspecify.annotations.NullMarked;
 public record InvarianceClaim(Leaf leaf, Term invariant) {
     /** Returns the claim of a module. Of the modules that it extends, only the theorems {@code Spec => []P} count. */
     public static InvarianceClaim of(ResolvedSpec spec, Definition invariant) {
+        return of(spec, invariant, List.of());
+    }
+
+    /** Returns the claim with the cited {@link ConstantLemmas} among its facts. The caller must have checked their proofs. */
+    public static InvarianceClaim withLemmas(ResolvedSpec spec, Definition invariant) {
+        return of(spec, invariant, ConstantLemmas.cited(spec).stream().map(Step::position).toList());
+    }
+
+    private static InvarianceClaim of(ResolvedSpec spec, Definition invariant, List<Position> cited) {
         Walk.Statements statements = Walk.statements(spec, invariant);
         List<Fact> facts = new ArrayList<>();
         List<Term> theorems = new ArrayList<>();
         Set<Name> definitions = new HashSet<>();
         collect(statements.defined(), definitions);
-        List<Position> cited = ConstantLemmas.cited(spec).stream().map(Step::position).toList();
         for (Fact fact : statements.scope().facts()) {
             Fact.Kind kind = fact.source() == null ? Fact.Kind.THEOREM : fact.source().kind();
             Term formula = fact.formula();
