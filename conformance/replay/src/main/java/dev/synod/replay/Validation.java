@@ -64,7 +64,7 @@ final class Validation {
         try (TraceSource reader = open.get()) {
             return inOrder(reader, ReplayListener.NONE, searchable ? open : null);
         } catch (TraceFormatException e) {
-            return new Outcome(ValidatedTrace.unusable(file.toString(), e.getMessage()), false);
+            return new Outcome(ValidatedTrace.unusable(file.toString(), String.valueOf(e.getMessage())), false);
         } catch (UncheckedIOException e) {
             return new Outcome(ValidatedTrace.unusable(file.toString(), file + ": the file cannot be read ("
                     + Words.why(e.getCause()) + "). Check its name and permissions"), false);
