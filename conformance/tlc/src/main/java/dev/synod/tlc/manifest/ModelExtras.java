@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 
@@ -45,8 +44,11 @@ public record ModelExtras(String options, Map<String, List<String>> pinned, Opti
             return new ModelExtras(overridden ? options.replace("-deadlock", "").strip() : options, Map.of(), Optional.empty());
         }
         Map<String, List<String>> pinned = new TreeMap<>();
-        Stream.of(INVARIANTS, PROPERTIES).filter(own::containsKey)
-                .forEach(key -> pinned.put(key, own.get(key).items().stream().map(LocatedJson::text).toList()));
+        own.forEach((key, names) -> {
+            if (key.equals(INVARIANTS) || key.equals(PROPERTIES)) {
+                pinned.put(key, names.items().stream().map(LocatedJson::text).toList());
+            }
+        });
         return new ModelExtras(options, pinned, Optional.empty());
     }
 
