@@ -205,13 +205,15 @@ final class ConformsScope {
                 checkActions();
             }
             failed = outcome == Outcome.FAILED;
-        } catch (AssertionFailedError e) {
+        } catch (AssertionFailedError | RuntimeException e) {
+            // A trace that could not be validated may hold a violation too.
             if (parent != null) {
                 Reruns.failed(type, method, e);
             }
+            if (e instanceof UnusableInputException unusable) {
+                throw OptionNames.CONFORMS.in(unusable);
+            }
             throw e;
-        } catch (UnusableInputException e) {
-            throw OptionNames.CONFORMS.in(e);
         } finally {
             watch.stop();
             incidents.end();

@@ -1,6 +1,7 @@
 package dev.synod.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
@@ -53,6 +54,29 @@ class LastingFailureTest {
             System.clearProperty("synod.allowRerun");
         }
         assertThat(WrongOnce.first).content().contains("\"n\":7");
+    }
+
+    static class IncompleteOnce {
+        static Path first;
+
+        @Test
+        @Conforms(specs = SPECS, unseen = "*")
+        void adds(TraceRecorder recorder) {
+            Tracer tracer = recorder.tracer(STOCK);
+            tracer.step("Add").at("p").set("n", first == null ? 7 : 1).log();
+            if (first == null) {
+                first = recorder.files().get(0);
+                assertThatIllegalStateException().isThrownBy(() -> tracer.step("Add").log());
+            }
+        }
+    }
+
+    @Test
+    void aRerunDoesNotReplaceATraceThatWasNeverValidated() {
+        assertThat(Kit.failures(launch(IncompleteOnce.class))).singleElement().asString().contains("The trace is not complete");
+        assertThat(Kit.failures(launch(IncompleteOnce.class))).singleElement().asString()
+                .contains("An earlier run of this test failed", "The trace is not complete");
+        assertThat(IncompleteOnce.first).content().contains("\"n\":7");
     }
 
     @Conforms(specs = SPECS, unseen = "*")

@@ -19,7 +19,7 @@ public final class Reruns {
     /** A test, or without a method its class. */
     private record Test(Class<?> type, @Nullable Method method) {}
 
-    private record Violation(int launch, AssertionFailedError failure) {}
+    private record Violation(int launch, Throwable failure) {}
 
     private Reruns() {
     }
@@ -29,8 +29,8 @@ public final class Reruns {
         LAUNCH.incrementAndGet();
     }
 
-    /** Notes that a test, or without a method its class, has failed a check. */
-    public static void failed(Class<?> type, @Nullable Method method, AssertionFailedError failure) {
+    /** Notes that a test, or without a method its class, has failed a check or could not be checked. */
+    public static void failed(Class<?> type, @Nullable Method method, Throwable failure) {
         FIRST.putIfAbsent(new Test(type, method), new Violation(LAUNCH.get(), failure));
     }
 
@@ -43,7 +43,7 @@ public final class Reruns {
     public static void refuse(Class<?> type, @Nullable Method method) {
         Optional<Violation> earlier = earlier(type, method);
         if (earlier.isPresent() && !Boolean.getBoolean(ALLOW)) {
-            AssertionFailedError first = earlier.get().failure;
+            Throwable first = earlier.get().failure;
             AssertionFailedError again = new AssertionFailedError("An earlier run of this " + (method == null ? "class" : "test")
                     + " failed, and a rerun cannot undo that. To let it pass, set -D" + ALLOW + "=true." + System.lineSeparator()
                     + first.getMessage());
