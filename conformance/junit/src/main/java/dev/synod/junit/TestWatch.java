@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -183,7 +184,7 @@ final class TestWatch {
                 Optional<TestWatch> known = current();
                 List<TestWatch> tests = innermost().stream().filter(test -> known.isEmpty() || test.isWithin(known.get())).toList();
                 boolean inPlainTest = known.isEmpty() && Thread.currentThread() instanceof ForkJoinWorkerThread worker
-                        && tests.stream().anyMatch(test -> worker.getPool().equals(test.pool));
+                        && tests.stream().anyMatch(test -> worker.getPool().equals(test.pool)) && isInTaskOfJunit();
                 for (TestWatch owner : RUNNING) {
                     Closeable trace = owner.recorder.traceOf(tracer);
                     if (trace != null && !inPlainTest && tests.stream().anyMatch(test -> test.isWithin(owner))) {
@@ -197,6 +198,12 @@ final class TestWatch {
                 }
                 return tests.size() == 1 ? bind(tests.get(0), tracer, open) : shared(tests);
             }
+        }
+
+        /** JUnit's pool also runs the tasks that a test forks, such as those of a parallel stream. */
+        private static boolean isInTaskOfJunit() {
+            return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                    .takeWhile(type -> !type.equals(ForkJoinTask.class.getName())).anyMatch(type -> type.startsWith("org.junit.")));
         }
 
         private static @Nullable Closeable bind(TestWatch test, Object tracer, Function<Path, Closeable> open) {

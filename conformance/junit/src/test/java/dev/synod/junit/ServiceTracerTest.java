@@ -6,11 +6,14 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import dev.synod.trace.Tracer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** A service has one tracer for all tests, and logs the steps of transactions. */
@@ -142,13 +145,56 @@ class ServiceTracerTest {
         }
     }
 
+    static class BesideAPlainTest {
+        private static final CyclicBarrier BOTH = new CyclicBarrier(2);
+
+        @Test
+        @Conforms(specs = SPECS, unseen = "*")
+        void traced() throws Exception {
+            add(1).log();
+            BOTH.await(1, TimeUnit.MINUTES);
+            BOTH.await(1, TimeUnit.MINUTES);
+        }
+
+        @Test
+        void plain() throws Exception {
+            BOTH.await(1, TimeUnit.MINUTES);
+            add(2).log();
+            BOTH.await(1, TimeUnit.MINUTES);
+        }
+    }
+
     @Test
     void parallelTestsThatShareItFailWithTheRemedy() {
+        assertThat(failuresInParallel(Parallel.class)).hasSize(2).allMatch(failure -> failure.contains("Add @Isolated"));
+        assertThat(failuresInParallel(BesideAPlainTest.class)).singleElement().asString().contains("Add @Isolated");
+    }
+
+    @Isolated
+    @Conforms(specs = SPECS, unseen = "*")
+    static class Forks {
+        @Test
+        void addsTwice() throws InterruptedException {
+            CountDownLatch added = new CountDownLatch(1);
+            ForkJoinTask.adapt(() -> {
+                add(1).log();
+                added.countDown();
+            }).fork();
+            assertThat(added.await(1, TimeUnit.MINUTES)).isTrue();
+            add(1).log();
+        }
+    }
+
+    @Test
+    void aTaskForkedIntoThePoolOfJunitBelongsToItsTest() {
+        assertThat(failuresInParallel(Forks.class)).singleElement().asString().contains("event     2 at 1: Add(j = 1)");
+    }
+
+    private static List<String> failuresInParallel(Class<?> type) {
         String parallel = "junit.jupiter.execution.parallel.";
-        assertThat(Kit.failures(EngineTestKit.engine("junit-jupiter").selectors(selectClass(Parallel.class))
+        return Kit.failures(EngineTestKit.engine("junit-jupiter").selectors(selectClass(type))
                 .configurationParameter(parallel + "enabled", "true").configurationParameter(parallel + "mode.default", "concurrent")
                 .configurationParameter(parallel + "config.strategy", "fixed")
-                .configurationParameter(parallel + "config.fixed.parallelism", "3").execute()))
-                .hasSize(2).allSatisfy(failure -> assertThat(failure).hasMessageContaining("Add @Isolated"));
+                .configurationParameter(parallel + "config.fixed.parallelism", "3").execute()).stream().map(Throwable::toString).toList();
     }
 }
