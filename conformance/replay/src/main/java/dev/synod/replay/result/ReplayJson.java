@@ -6,9 +6,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.ReleasedText;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.SkippedLines;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -57,6 +60,11 @@ public final class ReplayJson {
         node.put("eventsPerSecond", Math.round(result.eventsPerSecond()));
         node.set("actions", JSON.valueToTree(result.actions()));
         node.set("warnings", JSON.valueToTree(result.warnings()));
+        List<Finding> named = new ArrayList<>(verdict instanceof Verdict.Malformed bad ? ReleasedText.findings(bad.error()) : List.of());
+        result.warnings().forEach(warning -> named.add(ReleasedText.finding(warning, FindingKind.INPUT_WARNING)));
+        if (!named.isEmpty()) {
+            node.set("findings", findings(named, result.trace()));
+        }
         node.set("weaknesses", JSON.valueToTree(result.weaknesses()));
         node.set("skipped", skipped(result.skipped()));
         node.putArray("judges").add("tlc");

@@ -138,6 +138,7 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
     public ObjectNode json(boolean unfinished) {
         ObjectNode node = (ObjectNode) ReplayJson.of(released(), unfinished);
         List<Finding> findings = findings();
+        node.remove("findings");
         if (!findings.isEmpty()) {
             node.set("findings", ReplayJson.findings(findings, file));
         }

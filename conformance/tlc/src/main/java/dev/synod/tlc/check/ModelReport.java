@@ -2,6 +2,7 @@ package dev.synod.tlc.check;
 
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.ReleasedText;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.CheckResult;
 import java.nio.file.Path;
@@ -84,11 +85,11 @@ public record ModelReport(Model model, ModelVerdict verdict, List<String> reason
     }
 
     List<Finding> noteFindings() {
-        return notes.stream().map(note -> Finding.of(FindingKind.CHECKER_NOTE, note)).toList();
+        return notes.stream().map(note -> ReleasedText.finding(note, FindingKind.CHECKER_NOTE)).toList();
     }
 
     List<Finding> warningFindings() {
-        return outcome.stream().flatMap(known -> known.warnings().stream()).map(text -> Finding.of(FindingKind.CHECKER_WARNING, text))
-                .toList();
+        return outcome.stream().flatMap(known -> known.warnings().stream())
+                .map(text -> ReleasedText.finding(text, FindingKind.CHECKER_WARNING)).toList();
     }
 }
