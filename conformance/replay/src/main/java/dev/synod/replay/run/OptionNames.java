@@ -44,7 +44,7 @@ public final class OptionNames {
                     "library", "Replayer.withLibrary", "allow-java", "Replayer.withJava", "by", "Replayer.separatedBy",
                     "time-limit", "Replayer.withTimeLimit", "model", "Replayer.withProperties"));
 
-    private static final Set<String> COMMANDS = Set.of("synod", "mvn", "gradle", "/gradlew");
+    private static final Set<String> COMMANDS = Set.of("synod", "mvn", "gradle", "./gradlew");
 
     private final Map<String, String> names = new HashMap<>();
 
@@ -79,10 +79,10 @@ public final class OptionNames {
     private String legend(String message) {
         Set<String> entries = new LinkedHashSet<>();
         for (String line : message.lines().filter(each -> !equals(MAVEN) || !each.contains("in Maven")).toList()) {
-            StringTokenizer words = new StringTokenizer(line, " (),;:=.");
+            StringTokenizer words = new StringTokenizer(line, " (),;:=");
             String word = "";
             while (words.hasMoreTokens() && !COMMANDS.contains(word)) {
-                word = words.nextToken();
+                word = words.nextToken().replaceFirst("\\.$", "");
                 if (word.startsWith("--") && names.containsKey(word.substring(2))) {
                     entries.add(word + " is " + names.get(word.substring(2)));
                 }
