@@ -110,7 +110,7 @@ public final class EditableRun {
     /** Opens one log of the edited run; the last parameters are those of {@link MappedReader#open}. */
     public TraceSource open(String file, Edit edit, Map<String, Value> constants, boolean part) {
         if (mapped != null) {
-            return mapped.with(log -> edited(log, edit).records()).open(file, constants, part);
+            return mapped.with(log -> edited(log, edit).records(List.of())).open(file, constants, part);
         }
         StringBuilder text = new StringBuilder();
         long events = 0;
