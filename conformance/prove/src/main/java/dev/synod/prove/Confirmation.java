@@ -156,6 +156,12 @@ final class Confirmation {
                     + String.join(" and ", narrowed().stream().map(induction::typeOf).toList())
                     + ", which the specification does not say. If that is meant, state it in an ASSUME", each);
         }
+        Optional<String> lemma = induction.narrowingLemma();
+        if (lemma.isPresent()) {
+            return doubted(marked, unconfirmed + ". The sorted encoding has taken for granted that the sets which the lemma " + lemma.get()
+                    + " counts are finite, or that its constants have the types which it suggests. If that is meant, state it in an ASSUME",
+                    each);
+        }
         Optional<String> unlisted = induction.unlistedConstruct();
         if (unlisted.isPresent()) {
             return doubted(marked, unconfirmed + ". The sorted encoding may not decide alone, because the proof uses "

@@ -115,6 +115,22 @@ class CitedLemmasTest {
         assertThat(result.obligations()).anyMatch(open -> open.reason().contains("has taken for granted that Node"));
     }
 
+    /** Each lemma holds for any set, and each property only for some. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            Cardinality(S) = Cardinality(S);      IsFiniteSet(x)
+            S \\subseteq {s \\in S : s + 0 = s + 0}; (x \\subseteq Int)
+            """)
+    void aLemmaMakesNoSetFiniteAndDeclaresNoType(String lemma, String property) throws IOException {
+        Path module = module("Any_proof", "EXTENDS Integers, FiniteSets CONSTANT S VARIABLE x\nLEMMA Trivial == " + lemma
+                + " OBVIOUS\nUSE Trivial\nInvariant == x = S\nTHEOREM x = S /\\ [][x' = x]_x => []" + property);
+
+        ProofResult result = new Prover().within(Duration.ofMillis(300)).prove(module, List.of(), each -> { });
+
+        assertThat(result.verdict()).as("%s", result).isEqualTo(ProofVerdict.UNKNOWN);
+        assertThat(result.obligations()).anyMatch(open -> open.reason().contains("the sets which the lemma Trivial counts"));
+    }
+
     @Test
     void anInvarianceProofOfOneLeafIsStillAWrittenProof() throws IOException {
         Path module = module("Steps_proof", "EXTENDS Steps, TLAPS\n" + LEMMA + THEOREM + "BY Grows, PTL");

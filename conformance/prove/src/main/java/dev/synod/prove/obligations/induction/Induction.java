@@ -50,6 +50,8 @@ public final class Induction {
     private final Knowledge known;
     /** The kinds that assumptions of the form c \in S or c \subseteq S state. */
     private final Map<String, Kind> declared = new HashMap<>();
+    /** The assumptions and lemmas from which a translation has taken such a kind, or that a set is finite. */
+    private final Set<String> narrowing = new HashSet<>();
     /** Functions whose domain a step can change. */
     private final Set<String> changing = new HashSet<>();
     /** Functions whose domain no step changes. */
@@ -108,6 +110,11 @@ public final class Induction {
         Translation translation = translate(Z3Library::open, null, true);
         translation.logic.z3.close();
         return Constructs.unlisted(translation.evaluator);
+    }
+
+    /** Returns a cited lemma from which a translation has taken a constant's kind or a set's finiteness, which it need not imply. */
+    public Optional<String> narrowingLemma() {
+        return proof.cited().stream().map(ProofModule.Theorem::name).filter(narrowing::contains).findFirst();
     }
 
     /** Returns the specification that it is about. */
@@ -241,7 +248,7 @@ public final class Induction {
             specification.assumptions().forEach(a -> parts(a.formula(), a.named().orElse("ASSUME " + a.origin()), all));
             proof.cited().forEach(lemma -> parts(lemma.statement(), lemma.name(), all));
             // What a constant is may be said later than something else of it.
-            all.keySet().forEach(this::typed);
+            all.forEach(this::typed);
             all.forEach((f, name) -> assume(f, name));
             // A lemma follows from the assumptions, so the result does not rely on it, and it cannot contradict them.
             for (ProofModule.Theorem lemma : proof.cited()) {
@@ -279,7 +286,7 @@ public final class Induction {
         }
 
         /** Notes the kind of a constant c where an assumption is c \in S, and that of its elements where it is c \subseteq S. */
-        private void typed(Formula formula) {
+        private void typed(Formula formula, String name) {
             if (formula instanceof Formula.Apply in && (in.operator() == Builtin.IN || in.operator() == Builtin.SUBSET_OF)
                     && in.arguments().get(0) instanceof Formula.Apply constant
                     && constant.operator() instanceof Operator.Declared declared) {
@@ -287,8 +294,8 @@ public final class Induction {
                 if (set instanceof Val.Group group && group.element() != Kind.Simple.NOTHING) {
                     Kind kind = in.operator() == Builtin.IN ? group.element() : new Kind.SetOf(group.element());
                     known.constant(declared.name(), kind);
-                    if (known.constant(declared.name()).equals(kind)) {
-                        Induction.this.declared.put(declared.name(), kind);
+                    if (known.constant(declared.name()).equals(kind) && !kind.equals(Induction.this.declared.put(declared.name(), kind))) {
+                        narrowing.add(name);
                     }
                 }
             }
@@ -305,6 +312,7 @@ public final class Induction {
                 for (Need need : found.needs()) {
                     if (need.finiteness()) {
                         counted.add(name);
+                        narrowing.add(name);
                         assumptions.add(known(name, need.is()));
                         whereDefined.add(known(name, need.is()));
                     } else {
