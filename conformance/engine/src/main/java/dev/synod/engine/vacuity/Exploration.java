@@ -29,7 +29,7 @@ final class Exploration {
     private static final int MOST_KEPT = 100_000;
     private static final int MOST_INITIAL = 5_000;
     /** On a busy machine, the processor time of a search may be so many times shorter than its elapsed time. */
-    private static final int SLOWDOWN = 8;
+    static final int SLOWDOWN = 8;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final Witnesses witnesses;
@@ -55,7 +55,8 @@ final class Exploration {
         witnesses.limit(time.multipliedBy(SLOWDOWN));
     }
 
-    private static long clock() {
+    /** Returns the processor time of this thread in nanoseconds, or else the elapsed time. */
+    static long clock() {
         return THREADS.isCurrentThreadCpuTimeSupported() && THREADS.isThreadCpuTimeEnabled() ? THREADS.getCurrentThreadCpuTime()
                 : System.nanoTime();
     }

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
@@ -63,6 +64,7 @@ final class Falsification {
     private final List<Trial> trials = new ArrayList<>();
     private final Set<String> falsified = new HashSet<>();
     private int round;
+    private LongSupplier clock = System::nanoTime;
     private long deadline;
 
     /** What is known of one claim. */
@@ -150,10 +152,20 @@ final class Falsification {
         }
     }
 
-    /** Goes on for at most some time. */
+    /** Goes on for some processor time, so that the result depends little on what else the machine does. */
+    void runBriefly(Duration time) {
+        run(time, Exploration::clock, time.multipliedBy(Exploration.SLOWDOWN));
+    }
+
+    /** Goes on for at most some elapsed time. */
     void run(Duration time) {
-        deadline = System.nanoTime() + time.toNanos();
-        steps.limit(time);
+        run(time, System::nanoTime, time);
+    }
+
+    private void run(Duration time, LongSupplier measuredBy, Duration elapsed) {
+        clock = measuredBy;
+        deadline = clock.getAsLong() + time.toNanos();
+        steps.limit(elapsed);
         try {
             for (; round < ROUNDS && !trials.isEmpty(); round++) {
                 walk();
@@ -162,7 +174,7 @@ final class Falsification {
             }
         } catch (EvalException | LimitException e) {
             // The search for witnesses reports a model whose steps cannot be evaluated.
-            if (System.nanoTime() - deadline < 0 && !steps.isLate()) {
+            if (clock.getAsLong() - deadline < 0 && !steps.isLate()) {
                 trials.clear();
             }
         } finally {
@@ -178,7 +190,7 @@ final class Falsification {
     /** Gives the next evaluation its time, or ends the run. */
     private void allowOneEvaluation() {
         LimitException.checkInterrupt();
-        if (System.nanoTime() - deadline > 0) {
+        if (clock.getAsLong() - deadline > 0) {
             throw new LimitException("the time is up");
         }
         evaluator.watch().limit(FOR_A_COPY.toNanos());

@@ -169,7 +169,7 @@ public final class ModelVacuity implements VacuityAnalysis {
         try {
             if (failure.isEmpty()) {
                 task.accept(exploration);
-                falsification.run(time.multipliedBy(4));
+                falsification.runBriefly(time.multipliedBy(4));
             }
         } catch (EvalException | LimitException e) {
             fail(e);
