@@ -50,8 +50,9 @@ final class Remedies {
     private static Optional<String> confusedEquals(String message, String line, int column) {
         String before = line.substring(0, Math.max(0, Math.min(column - 1, line.length())));
         String rest = line.substring(before.length());
-        Matcher definition = SINGLE_EQUALS.matcher(line);
-        if (message.contains("more Module body") && definition.matches() && (before.isBlank() || !line.startsWith(" "))) {
+        boolean local = message.contains("and token \"LET\"");
+        Matcher definition = SINGLE_EQUALS.matcher(local ? rest : line);
+        if (definition.matches() && (local || message.contains("more Module body") && (before.isBlank() || !line.startsWith(" ")))) {
             return Optional.of("To define " + definition.group(1) + ", write == after its name. A single = compares");
         }
         // A definition at the start of a line is right, and the expression before it is unfinished.

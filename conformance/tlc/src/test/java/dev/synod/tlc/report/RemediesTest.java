@@ -20,6 +20,7 @@ class RemediesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '$', textBlock = """
             Init = x = 0                 | 1 | 1  | Was expecting "==== or more Module body" | To define Init
             Up(p) = x' = p               | 1 | 1  | Was expecting "==== or more Module body" | To define Up
+            P == LET k = 5 IN x < k      | 1 | 10 | Encountered "k" at line 1 and token "LET" | To define k
             Init == x == 0               | 1 | 9  | Encountered "Beginning of definition"    | write =.
             Next == x < 3;  /\\ x' == 1  | 2 | 6  | Encountered "Beginning of definition"    | write =.
             Init == x = 0 /\\;Next == x  | 2 | 1  | Encountered "Beginning of definition"    |
