@@ -2,6 +2,7 @@ package dev.synod.tlc.check;
 
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.ReleasedText;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.CheckResult;
 import java.nio.file.Path;
@@ -54,10 +55,16 @@ public final class CheckedModel {
         return checked.withWarnings(warnings);
     }
 
-    /** Takes a report that has only texts. Its notes and warnings get the general ids {@code checker-note} and {@code checker-warning}. */
+    /** Takes a report that has only texts. A note or warning that names no id gets {@code checker-note} or {@code checker-warning}. */
     public static CheckedModel ofText(ModelReport report) {
         CheckedModel checked = new CheckedModel(report.model(), report.verdict());
-        checked.differences = report.reasons();
+        List<String> reasons = report.reasons();
+        int differences = reasons.size();
+        while (differences > 0 && fault(reasons.get(differences - 1)).kind() != FindingKind.CHECKER_NOTE) {
+            differences--;
+        }
+        checked.differences = reasons.subList(0, differences);
+        checked.faults = reasons.stream().skip(differences).map(CheckedModel::fault).toList();
         checked.notes = report.noteFindings();
         checked.warnings = report.warningFindings();
         checked.outcome = report.outcome();
@@ -65,6 +72,10 @@ public final class CheckedModel {
         checked.result = report.result();
         checked.log = report.log();
         return checked;
+    }
+
+    private static Finding fault(String reason) {
+        return ReleasedText.finding(reason, FindingKind.CHECKER_NOTE);
     }
 
     /** Returns this result with only the texts of its findings. */

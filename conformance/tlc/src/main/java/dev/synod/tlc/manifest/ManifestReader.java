@@ -109,11 +109,14 @@ public final class ManifestReader {
      */
     static Map<String, LocatedJson> ownFields(Model model) {
         ManifestReader reader = new ManifestReader(model.manifest().orElseThrow());
-        reader.root = model.folder();
         String name = model.sibling().map(sibling -> sibling.of() + ".cfg").orElse(model.config().fileName());
         Map<String, LocatedJson> best = Map.of();
         long mostAlike = -1;
-        for (LocatedJson module : ModelFields.required(reader.json(), "modules").items()) {
+        List<LocatedJson> modules = ModelFields.required(reader.json(), "modules").items();
+        if (!modules.isEmpty()) {
+            reader.root = reader.root(ModelFields.required(modules.get(0), "path"));
+        }
+        for (LocatedJson module : modules) {
             for (LocatedJson entry : ModelFields.required(module, "models").items()) {
                 if (("/" + ModelFields.required(entry, "path").text()).endsWith("/" + name)) {
                     Model listed = reader.model(reader.existing(ModelFields.required(module, "path"), ".tla"), entry, false);
@@ -150,7 +153,7 @@ public final class ManifestReader {
             }
             excluded.add(new Model(Model.nameOf(config), Path.of(config.toString().replaceFirst("cfg$", "tla")), config,
                     new SearchMode.Exhaustive(), Expectation.success(), Optional.empty(), Optional.empty(), false, Optional.of(file))
-                    .refused("excluded: " + reason.text()));
+                    .refused(ModelExtras.EXCLUDED + reason.text()));
         });
         return excluded;
     }

@@ -27,6 +27,8 @@ public record ModelExtras(String options, Map<String, List<String>> pinned, Opti
     /** The key of the pinned temporal properties. */
     public static final String PROPERTIES = "properties";
 
+    /** The start of the refusal of a model that its manifest excludes. */
+    static final String EXCLUDED = "excluded: ";
     static final ModelExtras NONE = new ModelExtras("", Map.of(), Optional.empty());
 
     /** Returns the extras of a model. A sibling has the options of its original, and any other generated configuration has none. */
@@ -34,8 +36,7 @@ public record ModelExtras(String options, Map<String, List<String>> pinned, Opti
         if (model.manifest().filter(Files::isRegularFile).isEmpty() || model.config().written().isPresent() && model.sibling().isEmpty()) {
             return NONE;
         } else if (model.refusal().isPresent()) {
-            // Of the models that cannot be checked, only the excluded ones have a manifest.
-            return new ModelExtras("", Map.of(), model.refusal());
+            return new ModelExtras("", Map.of(), model.refusal().filter(why -> why.startsWith(EXCLUDED)));
         }
         Map<String, LocatedJson> own = ManifestReader.ownFields(model);
         String options = own.containsKey("options") ? own.get("options").text().strip() : "";

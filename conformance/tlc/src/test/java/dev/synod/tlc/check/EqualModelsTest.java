@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,5 +57,25 @@ class EqualModelsTest {
         assertThat(checked.models()).map(CheckedModel::verdict).containsExactly(ModelVerdict.UNEXPECTED, ModelVerdict.SKIPPED);
         assertThat(checked.report().models().get(0).reasons()).singleElement().asString().contains("Safe is not checked");
         assertThat(JsonReport.text(checked)).contains("\"missing-property\"");
+        assertThat(JsonReport.text(checked.report())).contains("\"missing-property\"");
+    }
+
+    @Test
+    void aCopyNeedNotKnowTheManifestsRoot() {
+        Model model = copies.get(0);
+        Model moved = new Model(model.name(), model.module(), model.config(), model.mode(), model.expectation(), model.runtime(),
+                model.workers(), model.deep(), model.manifest(), false, folder.resolve("elsewhere"), model.sibling());
+
+        assertThat(TlcOptions.of(moved).text()).isEqualTo("-deadlock");
+    }
+
+    @Test
+    void anotherRefusalIsNoExclusion() throws InterruptedException {
+        Model model = copies.get(1);
+        Model refused = new Model(model.name(), model.module(), model.config(), model.mode(), model.expectation(), model.runtime(),
+                model.workers(), model.deep(), model.manifest(), false, model.folder(), model.sibling(), Optional.of("broken"));
+
+        assertThat(new Checker(CheckSettings.defaults(folder.resolve("work")), CheckListener.NONE).check(List.of(refused)).verdict())
+                .isEqualTo(ModelVerdict.UNUSABLE);
     }
 }
