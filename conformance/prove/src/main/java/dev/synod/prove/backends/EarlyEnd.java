@@ -19,6 +19,8 @@ public final class EarlyEnd {
     private static final int ROUNDS = 2;
     private static final Duration SHORT = Duration.ofMillis(500);
     private static final Duration LONG = Duration.ofSeconds(2);
+    /** A missing citation does not show that the leaf is unprovable, so a limit above this one gets the whole search. */
+    private static final Duration USUAL_LIMIT = Duration.ofSeconds(10);
 
     private final @Nullable Diagnosis diagnosis;
     private final Duration limit;
@@ -53,7 +55,7 @@ public final class EarlyEnd {
             askedForCounterexample = true;
             ended = Deadline.aside(() -> leaf.isUnprovable(time));
         }
-        if (!ended && !askedForCitation && search.isStuck()) {
+        if (!ended && !askedForCitation && search.isStuck() && limit.compareTo(USUAL_LIMIT) <= 0) {
             askedForCitation = true;
             lacking = Deadline.aside(() -> leaf.lacksACitation(time, search.isGround()));
         }

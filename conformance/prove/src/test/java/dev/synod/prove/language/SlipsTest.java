@@ -97,7 +97,7 @@ class SlipsTest {
             \\A n \\in Nat : P(n) BY Base, Successor;      It follows if you add: BY NatInduction
             """)
     void aForgottenPremiseOrBundledTheoremEndsTheSearch(String theorem, String advice) throws IOException {
-        CheckedProof proof = check(module("""
+        Path module = module("""
                 EXTENDS Integers, TLAPS, NaturalsInduction, FiniteSetsExtTheorems
                 CONSTANT P(_)
                 ASSUME Base == P(0)
@@ -109,7 +109,9 @@ class SlipsTest {
                 Inv == x \\in Nat
                 LEMMA Start == Init => Inv BY DEF Init, Inv
                 LEMMA Step == Inv /\\ [Next]_x => Inv' BY DEF Inv, Next
-                THEOREM\s""" + theorem), Duration.ofHours(1));
+                THEOREM\s""" + theorem);
+        CheckedProof proof = new ProofChecker(new ModuleProofs.Settings(null, Duration.ofHours(1), LIMIT, null))
+                .check(module, List.of(), each -> { }, session);
 
         CheckedLeaf leaf = proof.theorems().get(2).leaves().get(0);
         assertThat(leaf.story()).contains(advice);
