@@ -190,7 +190,7 @@ class EngineCheckerTest {
         Model model = ModelLoader.load(write(""), configuration, List.of());
         SearchResult found = new SearchResult(Verdict.INCONSISTENT, "differ", List.of(), -1, new SearchResult.Counts(1, 1, 0, 1), Map.of());
 
-        assertThat(new Results(model, configuration, found).of(run("").build(), Duration.ZERO, folder.resolve("M.log")))
+        assertThat(new Results(model, configuration, found).of(run("").build(), Duration.ZERO, folder.resolve("M.log")).result())
                 .isInstanceOf(CheckResult.ToolCrash.class);
     }
 

@@ -68,7 +68,7 @@ class LoadingTest {
             assertThat(folder.resolve("xml").toFile().listFiles()[0]).content().contains("[constant-property]");
         }
         assertThat(JSON.readTree(synod("replay @run.txt --spec @Gate.tla --cfg @Gate.cfg --json").out()).findValuesAsText("id"))
-                .containsExactly("constant-property");
+                .containsExactly("unlogged-initial-value", "constant-property");
     }
 
     @Tag("sweep")

@@ -48,8 +48,10 @@ class LogStrengthTest {
         return CommandRun.of(arguments);
     }
 
+    /** Returns the findings, apart from the gaps that all these logs have. */
     private List<String> findings(String mapping, String log) throws IOException {
         return Nodes.values(new ObjectMapper().readTree(replay(mapping, log, "--json").ending(0)).at("/0/findings"))
+                .filter(finding -> !finding.get("id").asText().matches("incomplete-trace|unlogged-.*"))
                 .map(finding -> finding.get("id").asText() + ": " + finding.get("message").asText()).toList();
     }
 

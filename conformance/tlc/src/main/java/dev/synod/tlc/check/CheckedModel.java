@@ -6,6 +6,7 @@ import dev.synod.spec.finding.ReleasedText;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.CheckResult;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -141,12 +142,13 @@ public final class CheckedModel {
         return warnings;
     }
 
-    /** Returns the faults, notes and warnings. A note that only repeats a warning is left out. */
+    /** Returns the faults, notes and warnings, with the general notes last. A note that only repeats a warning is left out. */
     @API(status = API.Status.INTERNAL)
     public List<Finding> findings() {
         List<String> repeated = texts(warnings);
         return Stream.of(faults.stream(), notes.stream().filter(note -> !repeated.contains(note.toString())), warnings.stream())
-                .flatMap(part -> part).distinct().toList();
+                .flatMap(part -> part).distinct()
+                .sorted(Comparator.comparing(found -> found.kind() == FindingKind.CHECKER_NOTE)).toList();
     }
 
     /** Returns this result with another verdict, and only these reasons. */
