@@ -66,4 +66,5 @@ answersAfterGrants_Answer(p, q) ==
   /\ UNCHANGED <<reduction, late>>
 
 \* synod: accept dead-branch IsAnswered: in the quick models no answer reaches a process that runs
+\* synod: accept dead-branch ReceiveWhite `[grants EXCEPT ![p] = @ + 1]`: the quick models of TheInitiatorIsTold do not reach it
 =============================================================================

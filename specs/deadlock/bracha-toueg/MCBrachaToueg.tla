@@ -79,5 +79,4 @@ OthersCanTell ==
 
 \* synod: accept absent-value IsWhite: the graph is static here, so no answer is ever under way
 \* synod: accept dead-branch Settles: only the asynchronous variant frees a process in this way
-\* synod: accept empty-domain UnderWay: the channels are empty where NothingIsUnderWay looks
 =============================================================================

@@ -75,4 +75,6 @@ swallowsWhatItShouldRelay_Relay(p, q, m) ==
   /\ status[p] \in {"relay", "elected"}
   /\ chan' = Received(chan, q, p, m)
   /\ UNCHANGED <<id, status, leader, first>>
+
+\* synod: accept dead-branch ReceiveSecond `Wins(p, Received(chan, q, p, m))`: the quick models of EveryoneLearns do not reach it
 =============================================================================

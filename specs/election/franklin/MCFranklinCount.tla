@@ -28,4 +28,6 @@ CountSpec == CountInit /\ [][CountNext]_<<vars, elects>>
 \* With four nodes: 2N in each of three rounds.
 AtMostTheWorst    == elects =< 24
 FewerThanTheWorst == elects < 24
+
+\* synod: accept dead-branch ReceiveSecond `Wins(p, Received(chan, q, p, m))`: the quick models of AtMostTheWorst do not reach it
 =============================================================================

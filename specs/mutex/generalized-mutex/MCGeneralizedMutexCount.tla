@@ -52,4 +52,6 @@ ThreeMoreAtMost == sent =< due + 3 * asked
 \* another, and the least is the price.
 PermissionsCostNoMore ==
   AtRest /\ (\A p \in Process : informs[p] = {p}) => sent = due
+
+\* synod: accept dead-branch ReceiveRequest `Sent(c, p, noted[p].process, [type |-> "Inquire"])`: the quick models of the message counts do not reach it
 =============================================================================

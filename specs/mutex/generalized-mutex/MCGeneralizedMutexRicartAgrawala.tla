@@ -45,4 +45,7 @@ RA == INSTANCE RicartAgrawala WITH
                              chan[e][CHOOSE x \in DOMAIN chan[e] : Renamed(x) = m]]]
 
 IsRicartAgrawala == RA!Init /\ [][RA!Next]_RA!vars
+
+\* synod: accept dead-branch Request `/\ queue' = [queue EXCEPT ![p] = @ \cup {a}] /\ chan' = c /\ UNCHANGED ...`: the quick models of IsRicartAgrawala do not reach it
+\* synod: accept dead-branch ReceiveRequest `/\ inquired' = [inquired EXCEPT ![p] = TRUE] /\ chan' = IF HasOwnGrant ...`: the quick models of IsRicartAgrawala do not reach it
 =============================================================================

@@ -118,4 +118,5 @@ TwiceSpec == AfterTwoProposals(c1, c1) /\ [][Next]_vars
 \* synod: accept vacuous-condition Ordering: the quick models that check it fill one slot
 \* synod: accept liveness-under-constraint OneSlot: progress is checked for the first slot only
 \* synod: accept dead-action InstallSnapshot: the quick models of ChosenIsChosen and others leave it out
+\* synod: accept dead-branch Prepare `{}`: no recovering node prepares a ballot in these quick models
 =============================================================================

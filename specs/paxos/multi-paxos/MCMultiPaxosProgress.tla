@@ -50,4 +50,5 @@ onlyTheLeaderApplies_Apply(p, d) ==
   /\ UNCHANGED <<maxBal, votes, chosen, table, snapshot, amnesia, slip, msgs, executed>>
 
 \* synod: accept dead-action InstallSnapshot: the quick models of ProgressOfBoth leave it out
+\* synod: accept dead-branch Prepare `{}`: no recovering node prepares a ballot in these quick models
 =============================================================================

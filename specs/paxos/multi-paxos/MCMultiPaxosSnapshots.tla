@@ -123,4 +123,6 @@ leadsWhileItIsBehind_ReceivePromise(p, m) ==
   /\ promised' = [promised EXCEPT ![p] = @ \cup {m.node}]
   /\ reported' = [reported EXCEPT ![p] = @ \cup m.votes]
   /\ UNCHANGED <<stable, status, settled, next, polls, msgs, executed>>
+
+\* synod: accept dead-branch Prepare `{}`: no recovering node prepares a ballot in these quick models
 =============================================================================

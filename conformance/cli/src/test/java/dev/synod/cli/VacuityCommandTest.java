@@ -111,6 +111,26 @@ class VacuityCommandTest {
     }
 
     @Test
+    void soDoesABranch() throws IOException {
+        Path own = Files.createDirectory(folder.resolve("disk"));
+        Files.writeString(own.resolve("Disk.tla"), """
+                ---- MODULE Disk ----
+                EXTENDS Naturals
+                CONSTANT Crashes
+                VARIABLES saved, crashes
+                Init == saved = TRUE /\\ crashes = 0
+                Next == IF crashes < Crashes THEN crashes' = 1 /\\ saved' = FALSE ELSE crashes' = 2 /\\ UNCHANGED saved
+                TypeOK == saved \\in BOOLEAN
+                Durable == saved
+                ====
+                """);
+        Files.writeString(own.resolve("Disk.cfg"), "INIT Init NEXT Next CONSTANT Crashes = 0 INVARIANT Durable");
+        Files.writeString(own.resolve("DiskCrash.cfg"), "INIT Init NEXT Next CONSTANT Crashes = 1 INVARIANT TypeOK");
+        assertThat(CommandRun.of("check", own.toString(), "--engine", "synod", "--strict").ending(1))
+                .contains("no model that takes it checks Durable [dead-branch]");
+    }
+
+    @Test
     void aPropertyThatAModelViolatesIsNotVacuous() throws IOException {
         module("Calm == level = 3 => Size < 4 /\\ level < 3");
         config("Tank.cfg", 2, "INVARIANT Calm\n" + ACCEPT);

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/** What some models have exercised. An action counts only for the properties of the model that takes it. */
+/** What some models have exercised. An action or branch counts only for the properties of the model that takes it. */
 @NullMarked
 final class Evidence {
     /** For each qualified key with a witness, the conjuncts that the models with one have checked. */
@@ -54,10 +54,10 @@ final class Evidence {
                         && !violated.get(conjunct).contains(files.qualified(gap.key()))));
     }
 
-    /** Returns the properties of a model that are not checked where an action is taken; none if no model takes it. */
+    /** Returns the properties of a model that are not checked where a step is taken; none if no model takes it. */
     List<String> unchecked(ModelFiles files, Exercise exercise, String key) {
         Set<String> checked = checkedWith.get(files.qualified(key));
-        return checked == null || !key.endsWith(" " + Exercise.ACTION) ? List.of() : exercise.properties().keySet().stream()
+        return checked == null || !Exercise.isOfStep(key) ? List.of() : exercise.properties().keySet().stream()
                 .filter(name -> !checked.containsAll(conjuncts(files, exercise, name))).sorted().toList();
     }
 }

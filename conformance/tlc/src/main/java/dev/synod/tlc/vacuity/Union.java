@@ -125,7 +125,7 @@ public final class Union {
         return findings;
     }
 
-    /** Names the properties that an action is missing for, if other models take it. */
+    /** Names the properties that an action or branch is missing for, if other models take it. */
     private Finding withProperties(Gap gap, Member member) {
         Finding found = gap.finding();
         List<String> unchecked = all.unchecked(member.files(), member.exercise(), gap.key());
