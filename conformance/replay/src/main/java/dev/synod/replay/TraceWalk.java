@@ -7,6 +7,7 @@ import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.validated.ValidatedTrace;
+import dev.synod.replay.validated.WalkedTrace;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.trace.TraceEvent;
@@ -32,16 +33,11 @@ import org.jspecify.annotations.Nullable;
  * @param events     all events that could be read
  * @param path       null if no initial state fits the header
  * @param candidates how many states explain each prefix of the events, from the empty one on; 0 or missing where that is not known
- * @param unread     why the rest of the file could not be read; null if it could
  */
 @NullMarked
 @API(status = API.Status.INTERNAL)
-public record TraceWalk(ValidatedTrace validated, LoadedSpecification specification, TraceHeader header, List<TraceEvent> events,
-        @Nullable ExplainingPath path, List<Integer> candidates, @Nullable String unread) {
-    /** Returns the verdict and the counts. */
-    public ReplayResult result() {
-        return validated.result();
-    }
+public record TraceWalk(ReplayResult result, LoadedSpecification specification, TraceHeader header, List<TraceEvent> events,
+        @Nullable ExplainingPath path, List<Integer> candidates) {
 
     /**
      * Validates a trace and finds the behaviour.
@@ -49,7 +45,9 @@ public record TraceWalk(ValidatedTrace validated, LoadedSpecification specificat
      * @throws SpecException if the trace or its specification cannot be used
      */
     public static TraceWalk of(Replayer replayer, Path file, TraceFormats formats) {
-        return of(replayer, List.of(file), false, null, formats);
+        WalkedTrace walk = of(replayer, List.of(file), false, null, formats);
+        return new TraceWalk(walk.validated().released(), walk.specification(), walk.header(), walk.events(), walk.path(),
+                walk.candidates());
     }
 
     /**
@@ -57,7 +55,7 @@ public record TraceWalk(ValidatedTrace validated, LoadedSpecification specificat
      *
      * @param run its name; null for the first run with the worst verdict
      */
-    public static TraceWalk of(Replayer replayer, List<Path> logs, boolean merge, @Nullable String run, TraceFormats all) {
+    public static WalkedTrace of(Replayer replayer, List<Path> logs, boolean merge, @Nullable String run, TraceFormats all) {
         Path file = logs.get(0);
         TraceFormats formats = run == null ? all : run(logs, all, run::equals).orElseThrow(() -> new SpecException(
                 MergedReplay.name(logs) + ": there is no run \"" + run + "\". Use a name that synod replay prints in brackets"));
@@ -98,7 +96,7 @@ public record TraceWalk(ValidatedTrace validated, LoadedSpecification specificat
         }
     }
 
-    private static TraceWalk merged(Replayer replayer, OrderedLogs logs, ValidatedTrace validated) {
+    private static WalkedTrace merged(Replayer replayer, OrderedLogs logs, ValidatedTrace validated) {
         ReplayResult result = validated.result();
         Verdict verdict = result.verdict();
         // Every order violates the property, but not at the same event.
@@ -107,7 +105,7 @@ public record TraceWalk(ValidatedTrace validated, LoadedSpecification specificat
             verdict = here;
         }
         Finding note = Finding.of(FindingKind.MERGED_ORDER, "The events are shown in one of the orders that their clocks allow");
-        return new TraceWalk(validated.with(verdict, result.events()).plus(note), logs.specification(), logs.header(), logs.events(),
+        return new WalkedTrace(validated.with(verdict, result.events()).plus(note), logs.specification(), logs.header(), logs.events(),
                 logs.path(), List.of(), null);
     }
 
@@ -116,7 +114,7 @@ public record TraceWalk(ValidatedTrace validated, LoadedSpecification specificat
     }
 
     /** Of a partitioned trace that diverges, it keeps only the part with the rejected event. */
-    private static TraceWalk inOrder(Replayer replayer, Path file, TraceFormats formats, ValidatedTrace whole) {
+    private static WalkedTrace inOrder(Replayer replayer, Path file, TraceFormats formats, ValidatedTrace whole) {
         String by = replayer.specs().settings().by;
         TraceEvent rejected = whole.verdict() instanceof Verdict.Diverged diverged ? diverged.divergence().event() : null;
         Value part = by == null || rejected == null ? null : part(rejected, by);
@@ -147,7 +145,7 @@ public record TraceWalk(ValidatedTrace validated, LoadedSpecification specificat
                     : whole.with(whole.verdict(), events.stream().filter(event -> event.n() <= whole.result().events()).count())
                             .plus(Finding.of(FindingKind.LIMITED_CHECK, "Only the events with " + by + " = " + part + " are shown"));
             List<TraceEvent> valid = events.subList(0, (int) Math.min(events.size(), shown.result().events()));
-            return new TraceWalk(shown, specification, trace.header(), events, ExplainingPath.of(specification,
+            return new WalkedTrace(shown, specification, trace.header(), events, ExplainingPath.of(specification,
                     replayer.specs().settings().limits.ofSearch(), source.name(), trace.header(), valid, lines.build().toArray())
                     .orElse(null), candidates, unread);
         }

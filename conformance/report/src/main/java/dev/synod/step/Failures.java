@@ -2,8 +2,8 @@ package dev.synod.step;
 
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.LimitException;
-import dev.synod.replay.TraceWalk;
 import dev.synod.replay.result.Verdict;
+import dev.synod.replay.validated.WalkedTrace;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.ResultKind;
 import dev.synod.trace.TraceHeader;
@@ -27,20 +27,20 @@ import org.jspecify.annotations.NullMarked;
 final class Failures {
     private static final Duration EACH_INVARIANT = Duration.ofSeconds(2);
 
-    private final TraceWalk walk;
+    private final WalkedTrace walk;
     private final TraceRun run;
     private final Consumer<String> notes;
     private final List<Failure> found = new ArrayList<>();
     private final Set<String> violated = new HashSet<>();
 
-    private Failures(TraceWalk walk, TraceRun run, Consumer<String> notes) {
+    private Failures(WalkedTrace walk, TraceRun run, Consumer<String> notes) {
         this.walk = walk;
         this.run = run;
         this.notes = notes;
     }
 
     /** Returns the failures, the consequences before the forbidden steps that led to them. */
-    static List<Failure> of(TraceWalk walk, TraceRun run, List<String> invariants, Consumer<String> notes) {
+    static List<Failure> of(WalkedTrace walk, TraceRun run, List<String> invariants, Consumer<String> notes) {
         Failures failures = new Failures(walk, run, notes);
         failures.addForbiddenSteps();
         failures.addVerdict();

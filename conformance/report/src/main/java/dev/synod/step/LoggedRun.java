@@ -7,7 +7,6 @@ import dev.synod.engine.model.Obstacle;
 import dev.synod.engine.model.Partial;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.Value;
-import dev.synod.replay.TraceWalk;
 import dev.synod.replay.engine.search.DecodedEvent;
 import dev.synod.replay.engine.search.EventReader;
 import dev.synod.replay.engine.specification.LoadedSpecification;
@@ -15,6 +14,7 @@ import dev.synod.replay.result.Attempt;
 import dev.synod.replay.result.SourceLocation;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.validated.WalkedTrace;
 import dev.synod.tlc.Words;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
 final class LoggedRun {
     static final String NO_ACTION = "(action not logged)";
 
-    private final TraceWalk walk;
+    private final WalkedTrace walk;
     private final LoadedSpecification specification;
     private final EventReader reader;
 
-    LoggedRun(TraceWalk walk) {
+    LoggedRun(WalkedTrace walk) {
         this.walk = walk;
         specification = walk.specification();
         reader = new EventReader(specification, walk.result().trace(), walk.header());

@@ -1,7 +1,7 @@
 package dev.synod.step;
 
-import dev.synod.replay.TraceWalk;
 import dev.synod.replay.result.Verdict;
+import dev.synod.replay.validated.WalkedTrace;
 import dev.synod.runtime.Ensemble;
 import dev.synod.tlc.Words;
 import java.util.List;
@@ -11,9 +11,9 @@ import org.jspecify.annotations.NullMarked;
 
 /** A trace with its whole run, and with what is wrong with it. */
 @NullMarked
-record OpenedTrace(TraceWalk walk, TraceRun run, List<Failure> failures, Optional<Loop> loop) {
+record OpenedTrace(WalkedTrace walk, TraceRun run, List<Failure> failures, Optional<Loop> loop) {
     /** Follows all events: with the code as far as it takes them, or else with the specification, and then as they are logged. */
-    static OpenedTrace of(TraceWalk walk, Optional<Ensemble<?, ?>> machines, List<String> invariants, Consumer<String> notes) {
+    static OpenedTrace of(WalkedTrace walk, Optional<Ensemble<?, ?>> machines, List<String> invariants, Consumer<String> notes) {
         Optional<TraceRun> withCode = machines.flatMap(code -> CodeRun.of(walk, new CodeStepping<>(walk.specification(), code)));
         TraceRun explained = withCode.orElseGet(() -> TraceRun.of(walk));
         int followed = explained.last().events;

@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.engine.model.Diagnosis;
 import dev.synod.engine.model.Obstacle;
 import dev.synod.engine.value.ValueText;
-import dev.synod.replay.TraceWalk;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.result.SourceLocation;
 import dev.synod.replay.result.Verdict;
+import dev.synod.replay.validated.WalkedTrace;
 import dev.synod.runtime.Ways;
 import dev.synod.runtime.network.Letter;
 import dev.synod.runtime.simulation.ManualRun;
@@ -170,7 +170,7 @@ record SessionView(Cursor cursor, Watches watches) {
         if (trace == null) {
             return;
         }
-        TraceWalk walk = trace.walk();
+        WalkedTrace walk = trace.walk();
         ObjectNode json = view.putObject("trace").put("verdict", trace.word()).put("events", node.events);
         ArrayNode failures = json.putArray("failures");
         trace.failures().forEach(failure -> failures.addObject().put("kind", failure.kind().name().toLowerCase(Locale.ROOT))

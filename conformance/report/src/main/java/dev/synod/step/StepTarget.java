@@ -12,6 +12,7 @@ import dev.synod.replay.TraceFormats;
 import dev.synod.replay.TraceWalk;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecFolders;
+import dev.synod.replay.validated.WalkedTrace;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.Ensemble;
@@ -129,7 +130,7 @@ public sealed interface StepTarget {
             return header.withSource(source);
         }
 
-        TraceWalk walk() {
+        WalkedTrace walk() {
             Logs logs = validation.logs();
             TraceFormats formats = formats();
             return TraceWalk.of(logs.by() == null ? replayer() : replayer().separatedBy(logs.by()), formats.logs(files()), logs.merge(),

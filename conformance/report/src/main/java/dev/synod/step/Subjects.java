@@ -3,7 +3,6 @@ package dev.synod.step;
 import dev.synod.engine.checks.LoadRequest;
 import dev.synod.engine.checks.Tool;
 import dev.synod.engine.model.ModuleSource;
-import dev.synod.replay.TraceWalk;
 import dev.synod.replay.engine.specification.LoadRequests;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.source.Library;
@@ -11,6 +10,7 @@ import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecSource;
+import dev.synod.replay.validated.WalkedTrace;
 import dev.synod.report.RecordedCode;
 import dev.synod.report.SourceViews;
 import dev.synod.runtime.Ensemble;
@@ -91,7 +91,7 @@ final class Subjects {
     }
 
     private static Subject trace(StepTarget.Trace target) {
-        TraceWalk walk = target.walk();
+        WalkedTrace walk = target.walk();
         // The model check that has found a counterexample has honoured the whole configuration.
         boolean checked = Failures.isCounterexample(walk.header());
         List<String> notes = new ArrayList<>(walk.validated().warnings().stream()

@@ -1,7 +1,7 @@
 package dev.synod.step;
 
-import dev.synod.replay.TraceWalk;
 import dev.synod.replay.engine.search.ExplainingPath;
+import dev.synod.replay.validated.WalkedTrace;
 import dev.synod.trace.TraceEvent;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record TraceRun(Stepping stepping, RunTree tree, RunTree.Node last) {
     /** Follows a trace with the specification alone. */
-    static TraceRun of(TraceWalk walk) {
+    static TraceRun of(WalkedTrace walk) {
         RunTree tree = new RunTree();
         SpecStepping stepping = new SpecStepping(walk.specification());
         ExplainingPath path = walk.path();
@@ -45,7 +45,7 @@ record TraceRun(Stepping stepping, RunTree tree, RunTree.Node last) {
     }
 
     /** Returns the last node that validation has accepted. */
-    RunTree.Node lastGood(TraceWalk walk) {
+    RunTree.Node lastGood(WalkedTrace walk) {
         return walk.path() == null ? tree.root() : after(walk.result().events());
     }
 }

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import tlc2.tool.extension.Launch;
 
 /**
  * The result of one model, with its findings as text.
@@ -90,6 +91,7 @@ public record ModelReport(Model model, ModelVerdict verdict, List<String> reason
 
     List<Finding> warningFindings() {
         return outcome.stream().flatMap(known -> known.warnings().stream())
-                .map(text -> ReleasedText.finding(text, FindingKind.CHECKER_WARNING)).toList();
+                .map(text -> ReleasedText.finding(text, text.startsWith(Launch.LOG_LINE) ? FindingKind.CAUSE : FindingKind.CHECKER_WARNING))
+                .toList();
     }
 }
