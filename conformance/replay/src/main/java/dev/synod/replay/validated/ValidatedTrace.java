@@ -143,7 +143,7 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
             node.set("findings", ReplayJson.findings(findings, file));
         }
         if (detail instanceof FailedHistory history) {
-            node.withObject("/divergence").set("timeline", history.timeline().json());
+            ((ObjectNode) node.get("divergence")).set("timeline", history.timeline().json());
         }
         return node;
     }
