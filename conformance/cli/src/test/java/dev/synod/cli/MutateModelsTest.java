@@ -247,4 +247,15 @@ class MutateModelsTest {
         assertThat(CommandRun.of("check", folder.toString(), "--engine", "synod").out()).contains("2 ok");
         assertThat(mutate("--only", mutant, "--keep", "bug").all()).contains("which is the name of a model");
     }
+
+    @Test
+    void anEntryAppliesToAMutantThatWouldBeSetApart() throws IOException {
+        model(COUNTER + "Next == x < 2 /\\ x' = x + 1\nLow == x < 3", STEPS + "INVARIANT Low");
+        assertThat(mutate("--only", "keep x").ending(3)).contains("1 set apart");
+        String entry = "{\"Next: keep x\": {\"kind\": \"%s\", \"why\": \"Progress is not stated\"}}";
+        Files.writeString(folder.resolve("mutants.json"), entry.formatted("gap"));
+        assertThat(mutate("--only", "keep x").ending(1)).contains("1 survived");
+        Files.writeString(folder.resolve("mutants.json"), entry.formatted("explained"));
+        assertThat(mutate("--only", "keep x").out()).contains("Progress is not stated", "1 explained");
+    }
 }

@@ -52,8 +52,11 @@ public record StrengthReport(List<ModelRow> models, List<MutantRow> mutants, Lis
 
         /** Returns the result, once the explanation is taken into account. */
         public MutantStatus status() {
-            boolean lowersScore = trial.status() == MutantStatus.SURVIVED || trial.status() == MutantStatus.UNDECIDED;
-            return lowersScore && isAccepted(explanation) && !isRefuted() ? MutantStatus.EXPLAINED : trial.status();
+            if (trial.status() == MutantStatus.SET_APART && explanation != null && explanation.kind() == Explanation.Kind.GAP) {
+                return MutantStatus.SURVIVED;
+            }
+            boolean alive = EnumSet.of(MutantStatus.SURVIVED, MutantStatus.UNDECIDED, MutantStatus.SET_APART).contains(trial.status());
+            return alive && isAccepted(explanation) && !isRefuted() ? MutantStatus.EXPLAINED : trial.status();
         }
     }
 

@@ -68,11 +68,14 @@ public final class StrengthText {
 
     private void outdatedExplanations() {
         List<String> outdated = new ArrayList<>();
+        List<String> needless = new ArrayList<>();
         for (MutantRow row : report.mutants()) {
             if (row.explanation() != null && row.status() == MutantStatus.KILLED) {
                 outdated.add(row.mutant().key() + "  (killed by " + row.trial().detail() + ")");
             } else if (row.isRefuted()) {
                 outdated.add(row.mutant().key() + "  (not equivalent: it " + row.trial().detail() + ")");
+            } else if (row.explanation() != null && (row.status() == MutantStatus.EQUIVALENT || row.status() == MutantStatus.INVALID)) {
+                needless.add(row.mutant().key());
             }
         }
         report.properties().stream().filter(row -> row.explanation() != null && row.catches())
@@ -80,6 +83,10 @@ public final class StrengthText {
         if (!outdated.isEmpty()) {
             heading("No longer true, so remove them from " + Explanation.FILE_NAME);
             outdated.forEach(entry -> lines.add("  " + entry));
+        }
+        if (!needless.isEmpty()) {
+            heading("Without effect in " + Explanation.FILE_NAME + ", because these mutants are equivalent or invalid");
+            needless.forEach(entry -> lines.add("  " + entry));
         }
     }
 
