@@ -249,6 +249,17 @@ class EveryEntryPointTest {
     }
 
     @Test
+    void aFindingAboutAnEventHasItsLine() throws Exception {
+        writeCounter();
+        Files.writeString(Path.of(TRACE), """
+                {"format":"synod-trace/1","spec":"Gate","constants":{},"observed":[]}
+                {"n":1,"node":"a","action":"Enter","args":{"n":1}}
+                {"n":2,"node":"a","act""");
+        JsonNode findings = new ObjectMapper().readTree(CommandRun.of("replay", TRACE, "--spec", MODULE, "--json").out()).at("/0/findings");
+        assertThat(findings).map(found -> found.get("id").asText() + ":" + found.get("line")).contains("truncated-line:3");
+    }
+
+    @Test
     void linearizeHasTheSameFindingsInTextAndJson() throws Exception {
         writeCounter();
         Files.writeString(Path.of(CFG), "INIT Init NEXT Next INVARIANT Sure");

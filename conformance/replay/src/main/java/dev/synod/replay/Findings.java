@@ -39,6 +39,7 @@ record Findings(@Nullable Verdict against, long events, List<KnownDivergences.Me
         SpecCache.Spec spec = trace.spec();
         Verdict verdict = against != null ? against : accepted();
         List<Finding> warnings = new ArrayList<>(spec.engine().findings());
+        long line = verdict instanceof Verdict.Diverged at ? at.divergence().line() : 0;
         if (spec.earlier() != null) {
             warnings.add(Finding.of(FindingKind.EARLIER_SPECIFICATION,
                     "the header fits an earlier version of the specification, which was used: " + spec.earlier()));
@@ -47,16 +48,17 @@ record Findings(@Nullable Verdict against, long events, List<KnownDivergences.Me
         String besides = verdict instanceof Verdict.Diverged diverged ? known.besides(trace.header(), diverged.divergence()) : null;
         if (besides != null) {
             warnings.add(Finding.of(FindingKind.PARTLY_KNOWN_DIVERGENCE,
-                    "that conjunct is a known divergence, but " + besides + " is false, too"));
+                    "that conjunct is a known divergence, but " + besides + " is false, too").atLine(line));
         }
         if (against == null && reader.cutShort()) {
-            warnings.add(CUT_SHORT);
+            warnings.add(CUT_SHORT.atLine(reader.line()));
         }
         if (against == null && !reader.complete() && !stopped) {
-            warnings.add(Finding.of(FindingKind.INCOMPLETE_TRACE, reader.missingEnd() + ": it may be a prefix of the run"));
+            warnings.add(Finding.of(FindingKind.INCOMPLETE_TRACE, reader.missingEnd() + ": it may be a prefix of the run")
+                    .atLine(reader.line()));
         }
-        warnings.addAll(TypeHints.of(verdict, reader.names(), session));
-        warnings.addAll(Finding.each(FindingKind.LINE_ORDER, order.notes(verdict)));
+        TypeHints.of(verdict, reader.names(), session).forEach(hint -> warnings.add(hint.atLine(line)));
+        warnings.addAll(order.findings(verdict));
         return spec.judged(ValidatedTrace.of(new ReplayResult(reader.name(), trace.header(), verdict, reader.complete(), events,
                 session.coverage(), List.of(), duration, session.places(), spec.engine().steps()), warnings)
                 .leaving(session.unlogged().withGap(reader.gap()), reader.skipped()));

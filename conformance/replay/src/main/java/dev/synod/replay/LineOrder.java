@@ -1,6 +1,8 @@
 package dev.synod.replay;
 
 import dev.synod.replay.result.Verdict;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.trace.EventDetails;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
@@ -39,7 +41,11 @@ final class LineOrder {
     }
 
     /** Returns the warnings for a verdict. */
-    List<String> notes(Verdict verdict) {
+    List<Finding> findings(Verdict verdict) {
+        return notes(verdict).stream().map(note -> Finding.of(FindingKind.LINE_ORDER, note).atLine(contradicting)).toList();
+    }
+
+    private List<String> notes(Verdict verdict) {
         if (intervals && (!overlaps || !(verdict instanceof Verdict.Diverged))) {
             return List.of();
         } else if (contradicting > 0) {

@@ -1,7 +1,10 @@
 package dev.synod.replay.result;
 
+import dev.synod.replay.history.Timeline;
+import dev.synod.replay.history.TimelineText;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Why one action of the specification, from one state that explains the trace so far, does not explain an event.
@@ -12,7 +15,7 @@ import java.util.Map;
  * @param conjunct    the first conjunct that is false, as the specification has it
  * @param location    where that conjunct stands
  * @param reason      the conjunct with values in place of its operands and the verdict on it, {@code 3 >= 5 is false}
- * @param operands    the values of the conjunct's operands
+ * @param operands    the values of the conjunct's operands; for a history, one named {@code synod-timeline/1} with its calls as JSON
  * @param differences where the guard holds but the effect differs from what was logged: what the action does instead
  * @param passed      how many conjuncts hold before that one; the attempt with the most is the closest
  * @param besides     the conjuncts behind that one that are false, too, as the specification has them
@@ -33,5 +36,10 @@ public record Attempt(
     public Attempt(String action, Map<String, String> bindings, String conjunct, SourceLocation location, String reason,
             List<Operand> operands, List<VariableDifference> differences, int passed) {
         this(action, bindings, conjunct, location, reason, operands, differences, passed, List.of());
+    }
+
+    Optional<Timeline> timeline() {
+        return operands.stream().filter(operand -> operand.expression().equals(Timeline.FORMAT)).findFirst()
+                .flatMap(operand -> TimelineText.read(operand.value()));
     }
 }

@@ -194,6 +194,7 @@ public final class ReplayJson {
         d.attempts().forEach(a -> attempts.add(of(a)));
         node.put("candidates", d.candidates());
         node.put("orbits", d.orbits());
+        d.closest().timeline().ifPresent(timeline -> node.set("timeline", timeline.json()));
         node.set("before", texts(d.before()));
         ArrayNode possible = node.putArray("possible");
         d.possible().forEach(p -> possible.addObject().put("expression", p.expression()).put("more", p.more())
@@ -213,7 +214,7 @@ public final class ReplayJson {
         node.put("conjunct", a.conjunct());
         node.set("location", of(a.location()));
         node.put("reason", a.reason());
-        node.set("operands", operands(a.operands()));
+        node.set("operands", operands(a.timeline().isPresent() ? List.of() : a.operands()));
         ArrayNode differences = node.putArray("differences");
         a.differences().forEach(v -> differences.addObject()
                 .put("variable", v.variable())

@@ -1,5 +1,6 @@
 package dev.synod.replay.result;
 
+import dev.synod.replay.history.Timeline;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
@@ -111,6 +112,12 @@ public final class ReplayStory {
     private static void diverged(List<String> lines, ReplayResult result, Divergence d) {
         TraceEvent event = d.event();
         Attempt a = d.closest();
+        Timeline timeline = a.timeline().orElse(null);
+        if (timeline != null) {
+            lines.add(timeline.title());
+            timeline.lines().forEach(line -> lines.add("  " + line));
+            return;
+        }
         lines.add(result.trace() + ":" + d.line() + ": the trace leaves the specification");
         lines.add("  event     " + who(event) + event.describe());
         if (!event.state().isEmpty()) {

@@ -2,6 +2,9 @@ package dev.synod.replay.validated;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.replay.history.Timeline;
+import dev.synod.replay.result.Attempt;
+import dev.synod.replay.result.Divergence;
+import dev.synod.replay.result.Operand;
 import dev.synod.replay.result.ReplayJson;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
@@ -10,10 +13,12 @@ import dev.synod.replay.result.Verdict;
 import dev.synod.spec.checks.RefusedException;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.ReleasedText;
 import dev.synod.trace.Printable;
 import dev.synod.trace.reader.SkippedLines;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record ValidatedTrace(ReplayResult result, String file, List<Finding> warnings, @Nullable Detail detail) {
+    /** The findings of loading that can lack a place. The released writers give their ids. */
+    private static final Set<FindingKind> OF_LOADING = Set.of(FindingKind.IGNORED_VALUE, FindingKind.NOT_HONOURED);
+
     /** More about a verdict. */
     public sealed interface Detail {}
 
@@ -34,7 +42,16 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
     public record LoadErrors(List<Finding> errors) implements Detail {}
 
     /** The calls around the failure of a history. */
-    public record FailedHistory(Timeline timeline) implements Detail {}
+    public record FailedHistory(Timeline timeline) implements Detail {
+        /** A released divergence has no component for the calls, so they are the operand of its false conjunct. */
+        Divergence addedTo(Divergence at) {
+            Attempt closest = at.closest();
+            Attempt withCalls = new Attempt(closest.action(), closest.bindings(), closest.conjunct(), closest.location(), closest.reason(),
+                    List.of(new Operand(Timeline.FORMAT, timeline.json().toString())), closest.differences(), closest.passed());
+            return new Divergence(at.event(), at.line(), List.of(withCalls), at.candidates(), at.orbits(), at.before(), at.possible(),
+                    at.enabled());
+        }
+    }
 
     /** Where merged logs diverge: after so many events of each log, the next event of one of them was rejected. */
     public record Rejection(List<Long> cut, int log) implements Detail {}
@@ -94,7 +111,27 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
 
     /** Returns the result for the public API, in which the warnings are text. */
     public ReplayResult released() {
-        return copy(result.trace(), verdict(), result.events(), Finding.texts(warnings));
+        List<String> texts = warnings.stream().map(ValidatedTrace::releasedText).toList();
+        if (detail instanceof LoadErrors refused && verdict() instanceof Verdict.Malformed malformed) {
+            String error = malformed.error();
+            for (Finding each : refused.errors()) {
+                error = error.replace(each.toString(), releasedText(each));
+            }
+            return copy(result.trace(), new Verdict.Malformed(error), result.events(), texts);
+        }
+        return withTexts(texts);
+    }
+
+    private static String releasedText(Finding finding) {
+        return OF_LOADING.contains(finding.kind()) ? ReleasedText.text(finding, FindingKind.INPUT_WARNING) : finding.toString();
+    }
+
+    private ReplayResult withTexts(List<String> texts) {
+        Verdict verdict = verdict();
+        if (detail instanceof FailedHistory history && verdict instanceof Verdict.Diverged diverged) {
+            verdict = new Verdict.Diverged(history.addedTo(diverged.divergence()));
+        }
+        return copy(result.trace(), verdict, result.events(), texts);
     }
 
     private ReplayResult copy(String trace, Verdict verdict, long events, List<String> texts) {
@@ -119,31 +156,18 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
      * @param unfinished whether the trace is correct as far as it goes, and a whole one is asked for
      */
     public List<String> lines(String again, boolean unfinished) {
-        List<String> lines = new ArrayList<>();
-        if (detail instanceof FailedHistory history) {
-            lines.add(history.timeline().title());
-            history.timeline().lines().forEach(line -> lines.add("  " + line));
-            lines.add("  rerun     " + again);
-            if (result.skipped().lines() > 0) {
-                lines.add("  skipped   " + result.skipped());
-            }
-        } else {
-            lines.addAll(ReplayStory.of(result, again, unfinished));
-        }
+        List<String> lines = new ArrayList<>(ReplayStory.of(withTexts(List.of()), again, unfinished));
         warnings.forEach(warning -> lines.add(warning.row()));
         return lines.stream().map(Printable::line).toList();
     }
 
     /** Returns the report as JSON. The parameter is that of {@link #lines}. */
     public ObjectNode json(boolean unfinished) {
-        ObjectNode node = (ObjectNode) ReplayJson.of(released(), unfinished);
+        ObjectNode node = (ObjectNode) ReplayJson.of(withTexts(Finding.texts(warnings)), unfinished);
         List<Finding> findings = findings();
         node.remove("findings");
         if (!findings.isEmpty()) {
             node.set("findings", ReplayJson.findings(findings, file));
-        }
-        if (detail instanceof FailedHistory history) {
-            ((ObjectNode) node.get("divergence")).set("timeline", history.timeline().json());
         }
         return node;
     }

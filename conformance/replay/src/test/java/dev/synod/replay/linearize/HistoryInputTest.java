@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
 import dev.synod.replay.linearize.HistoryCheck.Verdict;
+import dev.synod.replay.result.ReplayJson;
 import dev.synod.replay.result.ReplayStory;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.replay.validated.ValidatedTrace;
@@ -153,7 +154,9 @@ class HistoryInputTest {
             assertThat(String.join("\n", stale.lines("", false))).contains("h.edn:4: not linearizable", "write(7)", "read(nil)  <==",
                     "the register = 7", "ordered by their times");
             assertThat(stale.json(false).at("/divergence/timeline/calls")).hasSize(2);
-            assertThat(String.join("\n", ReplayStory.of(stale.released(), ""))).contains("not linearizable: read(nil)");
+            assertThat(String.join("\n", ReplayStory.of(replayer.replay(file), ""))).contains("write(7)", "read(nil)  <==");
+            assertThat(ReplayJson.of(replayer.replay(file)).at("/divergence/timeline"))
+                    .isEqualTo(((ValidatedTrace.FailedHistory) stale.detail()).timeline().json());
         }
     }
 }

@@ -33,9 +33,18 @@ public record Finding(FindingKind kind, Severity severity, Place place, String m
         return findings.stream().map(Finding::toString).toList();
     }
 
-    /** Returns this finding in a file, unless it has a place. */
+    /** Returns this finding in a file, unless it names one. */
     public Finding orIn(String file) {
-        return place.equals(Place.NONE) ? new Finding(kind, severity, Place.of(file), message, remedy) : this;
+        return hasFile() ? this : new Finding(kind, severity, new Place(file, place.line(), 0), message, remedy);
+    }
+
+    /** Returns this finding at a line of the trace that it is about, which {@link #orIn} names later. */
+    public Finding atLine(long line) {
+        return new Finding(kind, severity, new Place(place.file(), (int) Math.min(line, Integer.MAX_VALUE), 0), message, remedy);
+    }
+
+    boolean hasFile() {
+        return !place.file().isEmpty();
     }
 
     /** Returns this finding with another severity. */
@@ -59,7 +68,7 @@ public record Finding(FindingKind kind, Severity severity, Place place, String m
     }
 
     private String withId() {
-        return this + (place.equals(Place.NONE) ? " [" + kind.id() + "]" : "");
+        return this + (hasFile() ? "" : " [" + kind.id() + "]");
     }
 
     /** Returns the keys and values in a JSON report. Those without a value are left out. */
@@ -84,7 +93,7 @@ public record Finding(FindingKind kind, Severity severity, Place place, String m
     /** Returns the text. That of a finding with a place has the id, as in {@code M.cfg:2:1: the value ... [ignored-value]. Correct it}. */
     @Override
     public String toString() {
-        return (place.equals(Place.NONE) ? message : place + ": " + message + " [" + kind.id() + "]")
+        return (hasFile() ? place + ": " + message + " [" + kind.id() + "]" : message)
                 + (remedy.isEmpty() ? "" : ". " + remedy);
     }
 }

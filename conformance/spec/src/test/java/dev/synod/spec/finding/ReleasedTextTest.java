@@ -24,4 +24,14 @@ class ReleasedTextTest {
 
         assertThat(ReleasedText.finding(text, FindingKind.CHECKER_NOTE)).isEqualTo(Finding.of(FindingKind.CHECKER_NOTE, text));
     }
+
+    @Test
+    void aFindingWithoutAPlaceKeepsItsIdAndRemedy() {
+        for (FindingKind kind : FindingKind.values()) {
+            Finding finding = Finding.of(kind, Place.NONE, "not confirmed: f[x]\nis odd", kind == FindingKind.CHECKER_NOTE ? "" : "Fix it");
+            String text = ReleasedText.text(finding, FindingKind.CHECKER_NOTE);
+
+            assertThat(ReleasedText.finding(text, FindingKind.CHECKER_NOTE)).isEqualTo(finding);
+        }
+    }
 }

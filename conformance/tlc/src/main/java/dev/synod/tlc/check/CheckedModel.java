@@ -2,7 +2,6 @@ package dev.synod.tlc.check;
 
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.ReleasedText;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.CheckResult;
 import java.nio.file.Path;
@@ -59,29 +58,26 @@ public final class CheckedModel {
     /** Takes a report that has only texts. A note or warning that names no id gets {@code checker-note} or {@code checker-warning}. */
     public static CheckedModel ofText(ModelReport report) {
         CheckedModel checked = new CheckedModel(report.model(), report.verdict());
-        List<String> reasons = report.reasons();
+        List<Finding> reasons = ReportTexts.NOTES.findings(report.reasons());
         int differences = reasons.size();
-        while (differences > 0 && fault(reasons.get(differences - 1)).kind() != FindingKind.CHECKER_NOTE) {
+        while (differences > 0 && reasons.get(differences - 1).kind() != FindingKind.CHECKER_NOTE) {
             differences--;
         }
-        checked.differences = reasons.subList(0, differences);
-        checked.faults = reasons.stream().skip(differences).map(CheckedModel::fault).toList();
+        checked.differences = report.reasons().subList(0, differences);
+        checked.faults = reasons.subList(differences, reasons.size());
         checked.notes = report.noteFindings();
-        checked.warnings = report.warningFindings();
         checked.outcome = report.outcome();
         checked.upToDate = report.upToDate();
         checked.result = report.result();
         checked.log = report.log();
-        return checked;
-    }
-
-    private static Finding fault(String reason) {
-        return ReleasedText.finding(reason, FindingKind.CHECKER_NOTE);
+        return checked.withWarnings(report.warningFindings());
     }
 
     /** Returns this result with only the texts of its findings. */
     public ModelReport report() {
-        return new ModelReport(model, verdict, reasons(), texts(notes), outcome, upToDate, result, log);
+        List<String> reasons = Stream.concat(differences.stream(), ReportTexts.NOTES.texts(faults).stream()).toList();
+        return new ModelReport(model, verdict, reasons, ReportTexts.NOTES.texts(notes),
+                outcome.map(known -> known.with(known.properties(), ReportTexts.WARNINGS.texts(warnings))), upToDate, result, log);
     }
 
     /** Returns the model and what was expected of it. */
@@ -101,7 +97,7 @@ public final class CheckedModel {
 
     /** Returns why the verdict is not as expected; empty if it is. */
     public List<String> reasons() {
-        return Stream.concat(differences.stream(), texts(faults).stream()).toList();
+        return Stream.concat(differences.stream(), Finding.texts(faults).stream()).toList();
     }
 
     /** Returns the result in short; empty if the model was not searched. */
@@ -145,7 +141,7 @@ public final class CheckedModel {
     /** Returns the faults, notes and warnings, with the general notes last. A note that only repeats a warning is left out. */
     @API(status = API.Status.INTERNAL)
     public List<Finding> findings() {
-        List<String> repeated = texts(warnings);
+        List<String> repeated = Finding.texts(warnings);
         return Stream.of(faults.stream(), notes.stream().filter(note -> !repeated.contains(note.toString())), warnings.stream())
                 .flatMap(part -> part).distinct()
                 .sorted(Comparator.comparing(found -> found.kind() == FindingKind.CHECKER_NOTE)).toList();
@@ -192,7 +188,7 @@ public final class CheckedModel {
     CheckedModel withWarnings(List<Finding> others) {
         return changed(copy -> {
             copy.warnings = List.copyOf(others);
-            copy.outcome = outcome.map(known -> known.with(known.properties(), texts(others)));
+            copy.outcome = outcome.map(known -> known.with(known.properties(), Finding.texts(others)));
         });
     }
 
@@ -212,9 +208,5 @@ public final class CheckedModel {
         copy.log = log;
         change.accept(copy);
         return copy;
-    }
-
-    private static List<String> texts(List<Finding> findings) {
-        return findings.stream().map(Finding::toString).toList();
     }
 }

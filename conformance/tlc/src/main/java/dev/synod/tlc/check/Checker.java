@@ -394,7 +394,7 @@ public final class Checker {
         }
         if (isLeftOut(model)) {
             return CheckedModel.refused(model, ModelVerdict.SKIPPED, List.of(
-                    Finding.of(FindingKind.LEFT_OUT, ModelReport.MEANT_TO_FAIL + settings.options().failingLeftOut().orElseThrow())));
+                    Finding.of(FindingKind.LEFT_OUT, ReportTexts.MEANT_TO_FAIL + settings.options().failingLeftOut().orElseThrow())));
         }
         List<Finding> warnings = new ArrayList<>(
                 mutants ? List.of() : Review.translations(optioned.given(), settings.library(), settings.tools()));

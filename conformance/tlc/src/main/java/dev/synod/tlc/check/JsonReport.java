@@ -63,7 +63,7 @@ public final class JsonReport {
         node.put("verdict", report.verdict().name());
         node.put("upToDate", report.upToDate());
         strings(node.putArray("reasons"), report.reasons());
-        strings(node.putArray("notes"), report.report().notes());
+        strings(node.putArray("notes"), Finding.texts(report.notes()));
         node.set("findings", JSON.valueToTree(report.findings().stream().map(Finding::fields).toList()));
         report.outcome().ifPresent(outcome -> node.set("outcome", JSON.valueToTree(outcome)));
         report.result().ifPresent(result -> details(node, result));

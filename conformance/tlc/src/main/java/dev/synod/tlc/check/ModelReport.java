@@ -1,8 +1,6 @@
 package dev.synod.tlc.check;
 
 import dev.synod.spec.finding.Finding;
-import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.ReleasedText;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.CheckResult;
 import java.nio.file.Path;
@@ -11,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
-import tlc2.tool.extension.Launch;
 
 /**
  * The result of one model, with its findings as text.
@@ -27,11 +24,6 @@ import tlc2.tool.extension.Launch;
  */
 public record ModelReport(Model model, ModelVerdict verdict, List<String> reasons, List<String> notes,
         Optional<Outcome> outcome, boolean upToDate, Optional<CheckResult> result, Optional<Path> log) {
-
-    /** The start of a note on what an option left unchecked. */
-    static final String LIMITED = "limited check: ";
-    /** The start of the reason for leaving out a model that is expected to fail. */
-    static final String MEANT_TO_FAIL = "meant to fail; ";
 
     /** Copies the lists. */
     public ModelReport {
@@ -52,12 +44,12 @@ public record ModelReport(Model model, ModelVerdict verdict, List<String> reason
 
     /** Returns this report with the text of a finding as one more note. */
     public ModelReport withFinding(Finding note) {
-        return with(note.toString());
+        return with(ReportTexts.NOTES.texts(List.of(note)).get(0));
     }
 
     /** Returns whether the model passed, but an option left part of it unchecked. */
     public boolean limited() {
-        return verdict == ModelVerdict.AS_EXPECTED && notes.stream().anyMatch(note -> note.startsWith(LIMITED));
+        return verdict == ModelVerdict.AS_EXPECTED && notes.stream().anyMatch(note -> note.startsWith(ReportTexts.LIMITED));
     }
 
     /** Returns this report as one of the model that the user wrote, where options made TLC check a derived one. */
@@ -76,22 +68,20 @@ public record ModelReport(Model model, ModelVerdict verdict, List<String> reason
      * @return whether it is
      */
     public boolean leftOut() {
-        return verdict == ModelVerdict.SKIPPED && reasons.stream().anyMatch(reason -> reason.startsWith(MEANT_TO_FAIL));
+        return verdict == ModelVerdict.SKIPPED && reasons.stream().anyMatch(reason -> reason.startsWith(ReportTexts.MEANT_TO_FAIL));
     }
 
-    /** Returns the notes and the outcome's warnings as findings of general kinds. No tool uses it. */
+    /** Returns the notes and the outcome's warnings as findings. No tool uses it. */
     @API(status = API.Status.INTERNAL)
     public List<Finding> findings() {
         return Stream.concat(noteFindings().stream(), warningFindings().stream()).toList();
     }
 
     List<Finding> noteFindings() {
-        return notes.stream().map(note -> ReleasedText.finding(note, FindingKind.CHECKER_NOTE)).toList();
+        return ReportTexts.NOTES.findings(notes);
     }
 
     List<Finding> warningFindings() {
-        return outcome.stream().flatMap(known -> known.warnings().stream())
-                .map(text -> ReleasedText.finding(text, text.startsWith(Launch.LOG_LINE) ? FindingKind.CAUSE : FindingKind.CHECKER_WARNING))
-                .toList();
+        return ReportTexts.WARNINGS.findings(outcome.map(Outcome::warnings).orElse(List.of()));
     }
 }

@@ -7,6 +7,7 @@ import dev.synod.spec.config.SourceText;
 import dev.synod.spec.config.Statements;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.ForeignFiles;
 import dev.synod.tlc.ModuleScan;
@@ -151,6 +152,9 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
     private List<Finding> notesOfExtras() {
         ModelExtras extras = ModelExtras.of(given);
         List<Finding> notes = new ArrayList<>();
+        given.manifest().filter(Files::notExists).ifPresent(manifest -> notes.add(Finding.of(FindingKind.NOT_HONOURED,
+                Place.of(manifest.toString()), "the manifest no longer exists, so its options and pinned properties do not apply",
+                "Read the model from the manifest's new location")));
         if (!extras.options().isEmpty()) {
             notes.add(Finding.of(FindingKind.CHECKER_NOTE, "checked with the manifest's options " + extras.options()));
         }
@@ -160,7 +164,7 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
     }
 
     private static Finding limited(String what) {
-        return Finding.of(FindingKind.LIMITED_CHECK, ModelReport.LIMITED + what);
+        return Finding.of(FindingKind.LIMITED_CHECK, ReportTexts.LIMITED + what);
     }
 
     private List<String> omitted() {

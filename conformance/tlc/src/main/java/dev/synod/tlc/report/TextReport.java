@@ -1,5 +1,6 @@
 package dev.synod.tlc.report;
 
+import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.Words;
@@ -78,7 +79,7 @@ public final class TextReport {
                             remark(remarks, "note: " + note, model);
                         }
                     });
-            List<String> noted = model.report().notes();
+            List<String> noted = Finding.texts(model.notes());
             VacuityLines.of(model.warnings().stream().filter(warning -> !noted.contains(warning.toString())).toList())
                     .forEach(line -> remark(remarks, line, model));
         }

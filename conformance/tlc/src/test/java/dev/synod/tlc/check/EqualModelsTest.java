@@ -2,6 +2,8 @@ package dev.synod.tlc.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelConfig;
 import dev.synod.tlc.manifest.ModelFinder;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,5 +80,25 @@ class EqualModelsTest {
 
         assertThat(new Checker(CheckSettings.defaults(folder.resolve("work")), CheckListener.NONE).check(List.of(refused)).verdict())
                 .isEqualTo(ModelVerdict.UNUSABLE);
+    }
+
+    @Test
+    void aReleasedReportHasTheSameJsonForFindingsWithoutAPlace() {
+        for (FindingKind kind : FindingKind.values()) {
+            CheckedModel checked = CheckedModel.of(copies.get(0), ModelVerdict.UNDECIDED, "stopped")
+                    .with(List.of(Finding.of(kind, "one: two"), Finding.of(FindingKind.COUNTEREXAMPLE, "open it: synod step x")));
+
+            assertThat(JsonReport.of(checked.report())).isEqualTo(JsonReport.of(checked));
+            assertThat(checked.report().notes()).contains("open it: synod step x");
+        }
+    }
+
+    @Test
+    @Tag("sweep")
+    void aManifestThatIsGoneIsReported() throws IOException, InterruptedException {
+        Files.delete(folder.resolve("manifest.json"));
+
+        assertThat(JsonReport.text(new Checker(CheckSettings.defaults(folder.resolve("work")), CheckListener.NONE)
+                .check(List.of(copies.get(0))))).contains("\"not-honoured\"", "pinned properties do not apply");
     }
 }
