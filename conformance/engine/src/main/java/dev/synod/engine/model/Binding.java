@@ -7,6 +7,7 @@ import dev.synod.engine.compile.Context;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.Hole;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.TupleValue;
@@ -288,6 +289,8 @@ public final class Binding {
                 } else {
                     visitor.notMember(exists, domain, context);
                 }
+            } else if (whole != null && wanted == null && !exists.tuple() && whole.isInfinite() && plan.ignores(exists.ids().get(0))) {
+                descend(depth + 1, bound(context, exists, new Hole()), before, after);
             } else if (whole != null) {
                 visitor.enumerated(exists);
                 enumerate(exists, depth, wanted == null ? whole : Partial.narrowed(whole, wanted), wanted, context, value -> {

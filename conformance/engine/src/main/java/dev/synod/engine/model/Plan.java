@@ -1,17 +1,22 @@
 package dev.synod.engine.model;
 
 import dev.synod.engine.compile.Context;
+import dev.synod.engine.value.Hole;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
+import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.NextRelation;
 import dev.synod.spec.resolved.NextRelation.Call;
 import dev.synod.spec.resolved.NextRelation.Disjunct;
 import dev.synod.spec.resolved.NextRelation.Exists;
 import dev.synod.spec.resolved.NextRelation.Node;
+import dev.synod.spec.resolved.Symbol;
 import dev.synod.spec.resolved.Symbol.Bound;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +46,7 @@ public final class Plan {
 
     private final Disjunct disjunct;
     private final Context root;
+    private final Map<Bound, Boolean> ignored = new ConcurrentHashMap<>();
     private final Map<@Nullable String, Map<String, Target>> targets = new HashMap<>();
 
     Plan(Disjunct disjunct, Context root) {
@@ -79,7 +86,7 @@ public final class Plan {
         Map<String, Value> bindings = new LinkedHashMap<>();
         targets(null).forEach((argument, target) -> {
             Value value = target instanceof Identifier identifier ? context.lookup(identifier.id()) : null;
-            if (value != null) {
+            if (value != null && !(value instanceof Hole)) {
                 bindings.put(argument, value);
             }
         });
@@ -123,6 +130,34 @@ public final class Plan {
         }
         all.add(disjunct.body());
         return all;
+    }
+
+    /** Returns whether a quantified identifier is used only by other disjuncts, as v is not by B in {@code \E v \in S : A(v) \/ B}. */
+    boolean ignores(Bound id) {
+        return ignored.computeIfAbsent(id, this::isUnused);
+    }
+
+    private boolean isUnused(Bound id) {
+        Set<Symbol> names = new HashSet<>(Set.of(id));
+        List<Expr> evaluated = expressions();
+        for (Node node : disjunct.path()) {
+            if (node instanceof Call call && !call.name().equals(disjunct.name())) {
+                for (int i = 0; i < call.site().arguments().size(); i++) {
+                    if (call.site().arguments().get(i) instanceof Expr.Call passed && names.contains(passed.symbol())) {
+                        names.add(call.operator().parameters().get(i));
+                        evaluated.remove(passed);
+                    }
+                }
+            }
+        }
+        Set<Symbol> used = new HashSet<>();
+        Set<Definition> entered = new HashSet<>();
+        evaluated.forEach(expr -> Exprs.reach(expr, entered, part -> {
+            if (part instanceof Expr.Call call) {
+                used.add(call.symbol());
+            }
+        }));
+        return Collections.disjoint(names, used);
     }
 
     /** Returns the names that an event may use for the disjunct; one of them is null, for an event without a name. */
