@@ -125,6 +125,18 @@ class HistoryInputTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 13, :time 10, 0", "1, 13, '', 0", "0, 13, :time 10, 1", "1, 14, :time 10, 1"})
+    void equalTimesAreConcurrentInASortedFile(int reader, int start, String first, int status) throws IOException {
+        String history = """
+                {:process 0 :type :invoke :f :write :value 2 %3$s} {:process 0 :type :ok :f :write :value 2 :time 13}
+                {:process %1$d :type :invoke :f :read :time %2$d} {:process %1$d :type :ok :f :read :value nil :time 15}
+                """.formatted(reader, start, first);
+        try (Replayer replayer = Replayer.of(new SpecFolders(List.of()))) {
+            assertThat(replayer.replay(Files.writeString(folder.resolve("h.edn"), history)).exitCode()).isEqualTo(status);
+        }
+    }
+
     @Test
     void replaySaysIfNoResultWasChecked() throws IOException {
         try (Replayer replayer = Replayer.of(new SpecFolders(List.of()))) {

@@ -20,10 +20,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -43,27 +46,52 @@ final class RealTime {
     /** Takes calls whose positions are those of their lines. */
     static List<Call> ordered(List<Call> calls, String name, Consumer<String> notes) {
         List<Stamp> stamps = new ArrayList<>();
-        List<Entry> untimed = new ArrayList<>();
+        List<Stamp> untimed = new ArrayList<>();
         ObjLongConsumer<Entry> read = (entry, position) -> time(entry.json().path("time"))
-                .ifPresentOrElse(time -> stamps.add(new Stamp(entry, position, time)), () -> untimed.add(entry));
+                .ifPresentOrElse(time -> stamps.add(new Stamp(entry, position, time)),
+                        () -> untimed.add(new Stamp(entry, position, BigDecimal.ZERO)));
         calls.stream().filter(call -> !call.failed()).forEach(call -> read.accept(call.invocation(), call.start()));
         calls.stream().filter(Call::succeeded).forEach(call -> read.accept(call.last(), call.end()));
         stamps.sort(Comparator.comparingLong(Stamp::position));
-        for (Entry entry : untimed) {
+        for (Entry entry : untimed.stream().map(Stamp::entry).toList()) {
             if (entry.json().hasNonNull("time")) {
                 throw new TraceFormatException(name, entry.line(), 0, "the time " + Printable.line(entry.json().get("time").toString(), 60),
                         "a number, or a time in ISO 8601", "Convert the times, or remove them if the lines are in real-time order");
             }
         }
         if (IntStream.range(1, stamps.size()).allMatch(i -> stamps.get(i - 1).time().compareTo(stamps.get(i).time()) <= 0)) {
-            return calls;
+            long times = new TreeSet<>(stamps.stream().map(Stamp::time).toList()).size();
+            if (times == 1 && stamps.size() > 2 && untimed.isEmpty()) {
+                notes.accept("all times are equal, so only the calls of each process are ordered; remove the times to use the lines");
+            }
+            return times == stamps.size() ? calls : byTime(calls, ranked(stamps, untimed));
         }
         requireConsistent(stamps, name);
         if (!untimed.isEmpty()) {
-            throw new TraceFormatException(name, untimed.get(0).line(), 0, "a line without a time, among lines whose times go back",
+            throw new TraceFormatException(name, untimed.get(0).entry().line(), 0,
+                    "a line without a time, among lines whose times go back",
                     "lines in real-time order, or a time in each", REMEDY);
         }
         notes.accept("the calls are ordered by their times, which differ from the order of the lines");
+        return byTime(calls, stamps);
+    }
+
+    /** Numbers lines that are in real-time order. Neighbours with equal times get one number. */
+    private static List<Stamp> ranked(List<Stamp> timed, List<Stamp> untimed) {
+        Set<Long> known = timed.stream().map(Stamp::position).collect(Collectors.toSet());
+        List<Stamp> ranked = new ArrayList<>();
+        BigDecimal last = null;
+        long rank = 0;
+        for (Stamp stamp : Stream.concat(timed.stream(), untimed.stream()).sorted(Comparator.comparingLong(Stamp::position)).toList()) {
+            BigDecimal time = known.contains(stamp.position()) ? stamp.time() : null;
+            rank += time != null && last != null && time.compareTo(last) == 0 ? 0 : 1;
+            last = time;
+            ranked.add(new Stamp(stamp.entry(), stamp.position(), BigDecimal.valueOf(rank)));
+        }
+        return ranked;
+    }
+
+    private static List<Call> byTime(List<Call> calls, List<Stamp> stamps) {
         Map<Long, Long> moved = positions(stamps);
         Map<BigDecimal, Long> first = new TreeMap<>();
         stamps.forEach(stamp -> first.merge(stamp.time(), Objects.requireNonNull(moved.get(stamp.position())), Math::min));
@@ -79,8 +107,10 @@ final class RealTime {
         Map<String, BigDecimal> last = new HashMap<>();
         Set<Long> early = new HashSet<>();
         for (Stamp stamp : stamps) {
-            BigDecimal before = last.put(stamp.entry().process(), stamp.time());
-            if (stamp.entry().is("invoke") && (before == null || before.compareTo(stamp.time()) < 0)) {
+            BigDecimal completed = last.get(stamp.entry().process());
+            if (!stamp.entry().is("invoke")) {
+                last.put(stamp.entry().process(), stamp.time());
+            } else if (completed == null || completed.compareTo(stamp.time()) < 0) {
                 early.add(stamp.position());
             }
         }
