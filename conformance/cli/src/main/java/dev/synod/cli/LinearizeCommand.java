@@ -3,23 +3,29 @@ package dev.synod.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.cli.options.Durations;
 import dev.synod.cli.options.LibraryOptions;
 import dev.synod.cli.options.SynodVersion;
+import dev.synod.cli.terminal.ExceptionStory;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.replay.history.Linearizer;
 import dev.synod.replay.history.Timeline;
 import dev.synod.replay.linearize.HistoryCheck;
 import dev.synod.replay.result.ReplayJson;
+import dev.synod.replay.source.SpecException;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
+import dev.synod.trace.TraceFormatException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,8 +44,9 @@ final class LinearizeCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "HISTORY", description = "Invocations and completions in JSON or EDN, or a trace whose events have times.")
-    private Path history;
+    @Parameters(paramLabel = "HISTORY", arity = "1..*",
+            description = "Invocations and completions in JSON or EDN, or a trace whose events have times. Each file is checked alone.")
+    private List<Path> histories;
 
     @Option(names = "--spec", paramLabel = "FILE",
             description = "The module, with an action for each kind of call. Default: the one in the trace header.")
@@ -55,6 +62,13 @@ final class LinearizeCommand implements Callable<Integer> {
     @Option(names = "--null", paramLabel = "NAME", description = "The constant that a result of null or nil stands for.")
     private @Nullable String nullIs;
 
+    @Option(names = "--self", paramLabel = "NAME", description = "The parameter of the actions that is the calling process.")
+    private @Nullable String self;
+
+    @Option(names = "--time-limit", paramLabel = "TIME",
+            description = "The time allowed for the search in each history; beyond it the verdict is unknown. Default: none")
+    private @Nullable String timeLimit;
+
     @Option(names = "--hidden", paramLabel = "ACTION", split = ",", description = "Actions that may happen between the calls.")
     private List<String> hidden = new ArrayList<>();
 
@@ -67,26 +81,52 @@ final class LinearizeCommand implements Callable<Integer> {
                     + ", for synod report.")
     private @Nullable Path timeline;
 
-    @Option(names = "--json", description = "Print the result as JSON.")
+    @Option(names = "--json", description = "Print the result as JSON; for several files, an array.")
     private boolean json;
 
     @Override
     public Integer call() throws IOException {
         if (module != null && !Files.isRegularFile(module)) {
             throw new UnusableInputException("--spec", module + " (no such file)", "a module (.tla)", "name its file");
-        } else if (Files.isDirectory(history)) {
-            throw new UnusableInputException(Words.path(history), "a directory", "a history", "name its file");
+        } else if (timeline != null && histories.size() > 1) {
+            throw new UnusableInputException("--timeline", histories.size() + " histories", "one", "check that one alone, or use --json");
         } else if (candidates < 1) {
             throw new UnusableInputException("--candidates", Integer.toString(candidates), "a positive number", "correct it");
         } else if (timeline != null && !timeline.toString().endsWith(Timeline.EXTENSION)) {
             throw new UnusableInputException("--timeline", timeline.toString(), "a name that ends with " + Timeline.EXTENSION, "rename it");
         }
-        HistoryCheck.Result result = HistoryCheck.of(history, new HistoryCheck.Request(module,
-                ReplayCommand.folders(null, List.of(history)),
-                cfg, library.library(), library.java(), nullIs, hidden, candidates));
+        Duration limit = timeLimit == null ? Duration.ZERO : Durations.parse("--time-limit", timeLimit);
+        ArrayNode results = JsonNodeFactory.instance.arrayNode();
+        List<Integer> statuses = new ArrayList<>();
+        for (Path history : histories) {
+            try {
+                statuses.add(check(history, limit, results));
+            } catch (IOException | UnusableInputException | TraceFormatException | SpecException e) {
+                if (histories.size() == 1) {
+                    throw e;
+                }
+                statuses.add(new ExceptionStory().handleExecutionException(e, spec.commandLine(), spec.commandLine().getParseResult()));
+                results.addObject().put("history", Words.path(history)).put("verdict", "unusable").put("message", e.getMessage());
+            }
+        }
+        if (json) {
+            spec.commandLine().getOut().println((histories.size() == 1 ? results.get(0) : results).toPrettyString());
+            spec.commandLine().getOut().flush();
+        }
+        return Stream.of(ExitCode.WRONG, ExitCode.UNUSABLE, ExitCode.UNDECIDED).map(ExitCode::status).filter(statuses::contains)
+                .findFirst().orElse(ExitCode.AS_EXPECTED.status());
+    }
+
+    private int check(Path history, Duration limit, ArrayNode results) throws IOException {
+        if (Files.isDirectory(history)) {
+            throw new UnusableInputException(Words.path(history), "a directory", "a history", "name its file");
+        }
+        HistoryCheck.Request request = new HistoryCheck.Request(module, ReplayCommand.folders(null, List.of(history)), cfg,
+                library.library(), library.java(), nullIs, hidden, candidates);
+        HistoryCheck.Result result = HistoryCheck.of(history, request, self, limit);
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            out.println(json(result).toPrettyString());
+            results.add(json(history, result));
         } else {
             result.lines().forEach(out::println);
         }
@@ -101,7 +141,7 @@ final class LinearizeCommand implements Callable<Integer> {
         };
     }
 
-    private ObjectNode json(HistoryCheck.Result result) {
+    private static ObjectNode json(Path history, HistoryCheck.Result result) {
         ObjectNode all = JsonNodeFactory.instance.objectNode().put("history", Words.path(history))
                 .put("verdict", result.verdict().name().toLowerCase(Locale.ROOT).replace('_', '-')).put("calls", result.calls())
                 .put("message", String.join("\n", result.lines()));

@@ -44,6 +44,22 @@ class LinearizeCommandTest {
     }
 
     @Test
+    void eachOfSeveralFilesGetsItsVerdict() throws IOException {
+        String good = Files.writeString(folder.resolve("good.json"), history).toString();
+        String bad = Files.writeString(folder.resolve("bad.json"), history.replace("pop\",\"value\":1", "pop\",\"value\":2")).toString();
+        assertThat(synod("linearize", "missing.json", bad, good, "--spec", module.toString(), "--json", "--time-limit", "1h")).isOne();
+        assertThat(out.toString()).startsWith("[").containsSubsequence("\"unusable\"", "\"not-linearizable\"", "\"linearizable\"");
+    }
+
+    @Test
+    void theTimeLimitEndsASearch() throws IOException {
+        Files.writeString(module, Files.readString(module).replace("Push(x) ==", "Push(x) == (\\A i, j \\in 1..999999 : i + j > x) /\\"));
+        String file = Files.writeString(folder.resolve("history.json"), history).toString();
+        assertThat(synod("linearize", file, "--spec", module.toString(), "--time-limit", "100ms")).isEqualTo(3);
+        assertThat(out.toString()).contains("Raise --time-limit");
+    }
+
+    @Test
     void theLayoutAndTheEncodingDoNotMatter() throws IOException {
         Path file = folder.resolve("history.json");
         for (byte[] bytes : new byte[][] {history.getBytes(StandardCharsets.UTF_8), history.getBytes(StandardCharsets.UTF_16),

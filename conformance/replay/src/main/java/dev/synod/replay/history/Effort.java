@@ -40,6 +40,6 @@ final class Effort {
     }
 
     boolean isExhausted() {
-        return steps < 0;
+        return steps < 0 || Thread.currentThread().isInterrupted();
     }
 }

@@ -42,7 +42,8 @@ record ActionCall(String action, List<Plan> plans, List<String> parameters, Map<
         List<String> parameters = definition == null ? List.of() : definition.parameters().stream().map(Symbol::name).toList();
         Map<String, Value> arguments = new LinkedHashMap<>();
         Call call = entry.logged();
-        Map<String, JsonNode> values = call == null ? Map.of() : logged.of(call, entry.line(), action, parameters);
+        Map<String, JsonNode> values = call == null ? Map.of() : logged.of(call, entry.line(), action,
+                parameters.stream().filter(name -> !name.equals(header.self())).toList());
         if (call != null && values.values().stream().anyMatch(value -> logged.isIncomplete(call, value))) {
             return new ActionCall(action, List.of(), parameters, arguments, false);
         }
@@ -52,10 +53,13 @@ record ActionCall(String action, List<Plan> plans, List<String> parameters, Map<
         } catch (SpecException e) {
             boolean isNull = e.getCause() instanceof TraceValues.UndeclaredNull;
             throw new TraceFormatException(file, entry.line(), 0, isNull ? "null" : String.valueOf(e.getMessage()),
-                    "a value of the specification", isNull ? "Name the constant that null stands for with --null" : "Correct the line");
+                    "a value of the specification", isNull ? "Name the constant that null stands for with --null, or the parameter that is "
+                            + "the calling process with --self" : "Correct the line");
         }
         String self = header.self();
-        if (self != null && plans.stream().anyMatch(plan -> plan.target(action, self) != null)) {
+        if (call != null && self != null && plans.stream().allMatch(plan -> plan.target(action, self) != null)) {
+            arguments.put(self, types.process(call.invocation().json().path("process"), action, self, entry.line()));
+        } else if (self != null && plans.stream().anyMatch(plan -> plan.target(action, self) != null)) {
             String node = entry.interval().thread().toString();
             List<Value> readings = NodeValues.readings(specification, header, node);
             if (plans.stream().anyMatch(plan -> plan.target(action, self) == null || plan.isAmbiguous(self))) {

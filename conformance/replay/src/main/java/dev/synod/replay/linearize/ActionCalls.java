@@ -2,28 +2,26 @@ package dev.synod.replay.linearize;
 
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
-import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.model.ActionInstance;
 import dev.synod.engine.model.Binding;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.EvalException;
-import dev.synod.engine.value.Hole;
+import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.history.Sequential;
-import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.NextRelation;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class ActionCalls implements Sequential<State> {
     static final int MOST_HIDDEN = 100_000;
-    private static final int LARGEST_ENUMERATED = 64;
 
     private final LoadedSpecification specification;
     private final Evaluator evaluator;
@@ -139,6 +136,12 @@ final class ActionCalls implements Sequential<State> {
         return reached;
     }
 
+    /** Returns values for a result that nothing limits: those of the history, and a number and a string that it is unlikely to have. */
+    private List<Value> likely() {
+        return Stream.concat(Stream.of(IntValue.of(Integer.MAX_VALUE), evaluator.engine().atoms().string("(unknown)")),
+                values.stream().flatMap(List::stream)).distinct().limit(UnknownResult.LARGEST_ENUMERATED).toList();
+    }
+
     private boolean isSafe(State state) {
         return specification.steps().allHold(invariants, state, specification.unknown());
     }
@@ -163,9 +166,16 @@ final class ActionCalls implements Sequential<State> {
 
             @Override
             public @Nullable List<Value> choices(NextRelation.Exists exists, SetValue set) {
-                Set<Value> results = set.bound() <= LARGEST_ENUMERATED || exists.tuple() ? null
-                        : new Results(plan, action, exists, from).of(binding);
-                return results == null ? null : results.stream().filter(set::contains).toList();
+                if (set.bound() <= UnknownResult.LARGEST_ENUMERATED || exists.tuple()) {
+                    return null;
+                }
+                UnknownResult result = new UnknownResult(plan, binding, exists, set, new Branches(evaluator, from));
+                if (result.isComplete() || set.isEnumerable()) {
+                    return result.isComplete() ? result.values() : null;
+                }
+                open(exists, "it ranges over " + specification.source().text(exists.bound()) + " at "
+                        + specification.location(exists.bound()) + ", and no conjunct limits it to a finite set");
+                return Stream.concat(result.values().stream(), likely().stream().filter(set::contains)).distinct().toList();
             }
 
             @Override
@@ -173,80 +183,5 @@ final class ActionCalls implements Sequential<State> {
                 missed.accept("not all values of " + exists.names() + " in " + plan.disjunct().name() + " can be tried: " + why);
             }
         });
-    }
-
-    /** Reads the unknown result of a pending call off equations such as {@code x = Head(items)}. */
-    private final class Results implements Binding.Visitor {
-        private final Plan plan;
-        private final @Nullable String action;
-        private final NextRelation.Exists quantifier;
-        private final Branches branches;
-        private final Set<Value> found = new LinkedHashSet<>();
-        private boolean complete = true;
-
-        Results(Plan plan, @Nullable String action, NextRelation.Exists quantifier, State from) {
-            this.plan = plan;
-            this.action = action;
-            this.quantifier = quantifier;
-            branches = new Branches(evaluator, from);
-        }
-
-        /** Returns all values that the identifier can have; null if some branch has no equation for it. */
-        @Nullable Set<Value> of(Binding binding) {
-            try {
-                binding.walk(branches.from(), specification.unknown(), this);
-            } catch (EvalException e) {
-                return null;
-            }
-            return complete ? found : null;
-        }
-
-        @Override
-        @SuppressWarnings("ReferenceEquality")
-        public @Nullable List<Value> choices(NextRelation.Exists exists, SetValue set) {
-            return exists == quantifier ? List.of(new Hole()) : null;
-        }
-
-        @Override
-        public void body(ActionInstance instance) {
-            branches.of(instance.conjuncts()).forEach(branch -> complete &= branch.stream().filter(branches::isGuard)
-                    .anyMatch(guard -> Boolean.FALSE.equals(branches.truth(guard)) || solves(guard, 0) || solves(guard, 1))
-                    || solvesAfterStep(instance, branch));
-        }
-
-        /** Solves an equation such as {@code r = n'} in each state to which the other conjuncts about the step lead. */
-        private boolean solvesAfterStep(ActionInstance instance, List<Item> branch) {
-            for (Item equation : branch) {
-                int side = isResult(equation, 0) ? 0 : 1;
-                if (isResult(equation, side) && !branches.isGuard(equation)) {
-                    List<Item> others = branch.stream().filter(item -> !branches.isGuard(item) && !item.equals(equation)).toList();
-                    Expr result = equation.expr().parts().get(1 - side);
-                    instance.with(others).successors(evaluator, branches.from(), specification.unknown(), to -> {
-                        found.add(evaluator.value(result, equation.context(), branches.from(), to));
-                        return false;
-                    });
-                    return true;
-                }
-            }
-            return false;
-        }
-
-        private boolean isResult(Item equation, int side) {
-            return equation.expr().is(Builtin.EQUAL) && equation.expr().parts().get(side) instanceof Expr.Call name
-                    && new Plan.Identifier(quantifier.ids().get(0)).equals(plan.target(action, name.symbol().name()))
-                    && plan.disjunct().calls().stream().anyMatch(call -> call.getKey().operator().parameters().contains(name.symbol()));
-        }
-
-        private boolean solves(Item guard, int side) {
-            if (!isResult(guard, side)) {
-                return false;
-            }
-            Value value = branches.side(guard, 1 - side);
-            if (value == null || value instanceof Hole) {
-                return false;
-            }
-            found.add(value);
-            return true;
-        }
     }
 }

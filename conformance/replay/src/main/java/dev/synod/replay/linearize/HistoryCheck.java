@@ -33,6 +33,7 @@ import dev.synod.trace.TraceHeader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +85,7 @@ public final class HistoryCheck {
     private final History history;
     private final List<Finding> notes;
 
-    private HistoryCheck(RecordedHistory recorded, Request request) {
+    private HistoryCheck(RecordedHistory recorded, Request request, @Nullable String caller) {
         this.recorded = recorded;
         this.request = request;
         TraceHeader given = recorded.header();
@@ -99,13 +100,14 @@ public final class HistoryCheck {
         LoadRequest load = new LoadRequest(Tool.LINEARIZATION, read,
                 request.nullIs() == null || configuration.gives(request.nullIs()) ? Map.of() : Map.of(request.nullIs(), "--null"), "");
         given = given != null ? given : TraceHeader.of(String.valueOf(module.getFileName()).replaceFirst("\\.tla$", ""));
+        given = caller == null ? given : given.withSelf(caller);
         header = configuration.applied(request.nullIs() == null ? given : given.withNullConstant(request.nullIs()));
         specification = new LoadedSpecification(new SpecSource(module, new Library(module, request.library(), request.java()), header,
                 SpecBounds.NONE, configuration),
                 recorded.header() == null ? load : load.supplying(LoadRequests.constants(header), LoadRequests.HEADER), null);
         String self = header.self();
         if (self != null && specification.plans().stream().allMatch(plan -> plan.target(null, self) == null)) {
-            throw new UnusableInputException(recorded.name(), "\"self\":\"" + self + "\" in the header",
+            throw new UnusableInputException(recorded.name(), caller != null ? "--self " + self : "\"self\":\"" + self + "\" in the header",
                     "an argument of some action of " + specification.moduleName(), "correct the name");
         }
         LoggedArguments logged = new LoggedArguments(recorded);
@@ -125,18 +127,33 @@ public final class HistoryCheck {
 
     /** Checks a file. Input that cannot be used causes an exception whose message says why. */
     public static Result of(Path file, Request request) throws IOException {
+        return of(file, request, null, Duration.ZERO);
+    }
+
+    /**
+     * Checks a file, as the other method does.
+     *
+     * @param self  the parameter that is the calling process; null for none, or for the one that a trace's header names
+     * @param limit the time after which the search ends without a verdict; zero for none
+     */
+    public static Result of(Path file, Request request, @Nullable String self, Duration limit) throws IOException {
         RecordedHistory recorded = RecordedHistory.read(file);
         if (!recorded.complete()) {
             throw new UnusableInputException(recorded.name(), "a file that was cut short", "a complete history", "record it again");
         }
-        HistoryCheck check = new HistoryCheck(recorded, request);
+        HistoryCheck check = new HistoryCheck(recorded, request, self);
+        Result late = check.unknown("no verdict within the time limit. Raise --time-limit");
         try {
-            return check.decide();
+            return TimeLimit.within(limit, check::decide).orElse(late);
         } catch (LimitException e) {
-            return check.result(Verdict.UNKNOWN, "unknown: " + e.getMessage(), List.of(), List.of(), null);
+            return check.unknown(String.valueOf(e.getMessage()));
         } catch (EvalException e) {
             throw new SpecException(check.specification.module() + ": " + e.getMessage());
         }
+    }
+
+    private Result unknown(String why) {
+        return result(Verdict.UNKNOWN, "unknown: " + why, List.of(), List.of(), null);
     }
 
     private Result decide() {

@@ -104,7 +104,7 @@ final class LoggedArguments {
         if (values.size() > left.size() || values.size() < left.size() - (output == null ? 1 : 0)) {
             throw new TraceFormatException(file, line, 0, "a call with the values " + (named.isEmpty() ? values : named),
                     "one for each parameter of " + action + ", " + parameters,
-                    "Give the action a parameter for each argument, and then one for the result");
+                    "Give the action a parameter for each argument, and then one for the result. Name one for the caller with --self");
         }
         IntStream.range(0, values.size()).forEach(i -> named.put(left.get(i), values.get(i)));
         if (output == null && !parameters.isEmpty() && (filledIn.contains(function) || !withoutPlaceholder.contains(function))) {

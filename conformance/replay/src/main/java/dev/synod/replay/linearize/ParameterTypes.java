@@ -84,6 +84,17 @@ final class ParameterTypes {
                 + parameter + " of " + action, expected(domain), "Correct the value, or the set in the specification");
     }
 
+    /** Returns the calling process. One that the specification lacks is an error in the input, and no fault of the program. */
+    Value process(JsonNode json, String action, String parameter, long line) {
+        Value process = read(json, action, parameter, line);
+        Domain domain = Objects.requireNonNull(domains.get(List.of(action, parameter)));
+        if (!domain.sets().isEmpty() && !domain.types().contains(ValueType.Any.ANY) && !isMember(process, domain)) {
+            throw new TraceFormatException(file, line, 0, "a call by process " + json, "an element of "
+                    + specification.source().text(domain.sets().get(0)), "Let " + parameter + " range over all processes");
+        }
+        return process;
+    }
+
     private String expected(Domain domain) {
         return domain.sets().isEmpty() ? "a value of TLA+, which has no fractions" : "a value of type "
                 + domain.types().stream().map(Object::toString).collect(Collectors.joining(" or ")) + ", as in "
