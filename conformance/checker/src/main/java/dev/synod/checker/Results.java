@@ -130,8 +130,7 @@ final class Results {
     }
 
     private static Location location(Plan plan) {
-        return location(plan.disjunct().calls().stream().findFirst().map(call -> call.getKey().operator().body())
-                .orElse(plan.disjunct().body()).position());
+        return location(plan.disjunct().definition().position());
     }
 
     private static Location location(Position at) {

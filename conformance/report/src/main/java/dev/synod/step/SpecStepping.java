@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -120,13 +121,14 @@ record SpecStepping(LoadedSpecification specification) implements Stepping {
         private Map<String, Value> arguments(Transition transition) {
             Plan plan = transition.instance().plan();
             Map<String, Value> bound = transition.arguments();
-            List<String> distinct = plan.open(null, List.of());
+            Set<Plan.Target> distinct = new HashSet<>();
             Map<String, Value> arguments = new LinkedHashMap<>();
-            for (String argument : plan.arguments(null)) {
-                if (distinct.contains(argument) && bound.containsKey(argument)) {
+            for (String argument : plan.shownArguments()) {
+                Plan.Target target = Objects.requireNonNull(plan.target(name, argument));
+                if (bound.containsKey(argument) && distinct.add(target)) {
                     arguments.put(argument, bound.get(argument));
-                } else if (plan.target(null, argument) instanceof Plan.Comparison given && given.expression().level() == Level.CONSTANT) {
-                    plan.disjunct().calls().stream().limit(1).flatMap(call -> call.getKey().operator().parameters().stream())
+                } else if (target instanceof Plan.Comparison given && given.expression().level() == Level.CONSTANT) {
+                    Stream.ofNullable(plan.disjunct().action()).flatMap(call -> call.operator().parameters().stream())
                             .filter(parameter -> parameter.name().equals(argument))
                             .map(transition.instance().context()::argument).filter(Objects::nonNull)
                             .filter(item -> TemporalFormula.level(item.expr(), item.context()) == Level.CONSTANT)

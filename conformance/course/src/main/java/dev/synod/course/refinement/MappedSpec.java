@@ -256,7 +256,7 @@ public final class MappedSpec {
         return steps;
     }
 
-    /** Returns the names of the innermost actions of the next-state relation. */
+    /** Returns the names of the actions of the next-state relation. */
     public Set<String> actions() {
         return model.actions().plans().stream().map(plan -> plan.disjunct().name()).collect(Collectors.toSet());
     }

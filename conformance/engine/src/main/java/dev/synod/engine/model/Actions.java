@@ -65,7 +65,7 @@ public final class Actions {
         return division().plans();
     }
 
-    /** Returns the name of the innermost action of each disjunct, each name once. */
+    /** Returns the name of the action of each disjunct, each name once. */
     public List<String> names() {
         return plans().stream().map(plan -> plan.disjunct().name()).distinct().toList();
     }

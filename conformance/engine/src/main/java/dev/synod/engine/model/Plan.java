@@ -48,6 +48,8 @@ public final class Plan {
     private final Context root;
     private final Map<Bound, Boolean> ignored = new ConcurrentHashMap<>();
     private final Map<@Nullable String, Map<String, Target>> targets = new HashMap<>();
+    /** The arguments by which a step is shown: those of its action, without the parameters of the helpers inside. */
+    private final Map<String, Target> shownTargets;
 
     Plan(Disjunct disjunct, Context root) {
         this.root = root;
@@ -64,6 +66,15 @@ public final class Plan {
             targets.putIfAbsent(calls.get(i).getKey().operator().name(), own);
             targets.putIfAbsent(name.substring(name.lastIndexOf('!') + 1), own);
         }
+        shownTargets = places(calls.stream().dropWhile(call -> !call.getKey().name().equals(disjunct.name())).toList());
+        // A helper's parameter may hide an identifier, which an event can then give only by another parameter's name.
+        Map<String, Target> all = targets(disjunct.name());
+        shownTargets.keySet().removeIf(argument -> !Objects.equals(shownTargets.get(argument), all.get(argument)));
+        all.forEach((argument, target) -> {
+            if (target instanceof Identifier && !shownTargets.containsValue(target)) {
+                shownTargets.put(argument, target);
+            }
+        });
     }
 
     public Disjunct disjunct() {
@@ -83,8 +94,17 @@ public final class Plan {
 
     /** Returns the values of the identifiers that are bound in a context, by the names that arguments have. */
     public Map<String, Value> bindings(Context context) {
+        return bindings(shownTargets, context);
+    }
+
+    /** Returns the same by all the names that an event of an action may use. */
+    public Map<String, Value> bindings(@Nullable String action, Context context) {
+        return bindings(targets(action), context);
+    }
+
+    private static Map<String, Value> bindings(Map<String, Target> arguments, Context context) {
         Map<String, Value> bindings = new LinkedHashMap<>();
-        targets(null).forEach((argument, target) -> {
+        arguments.forEach((argument, target) -> {
             Value value = target instanceof Identifier identifier ? context.lookup(identifier.id()) : null;
             if (value != null && !(value instanceof Hole)) {
                 bindings.put(argument, value);
@@ -182,6 +202,11 @@ public final class Plan {
                 .flatMap(node -> ((Exists) node).ids().stream()).filter(id -> id.name().equals(name)).count();
         return bound > 1 && disjunct.calls().stream().flatMap(call -> call.getKey().operator().parameters().stream())
                 .noneMatch(parameter -> parameter.name().equals(name));
+    }
+
+    /** Returns the names of the arguments by which a step is shown. */
+    public List<String> shownArguments() {
+        return List.copyOf(shownTargets.keySet());
     }
 
     /** Returns the names that an event's arguments may have. */

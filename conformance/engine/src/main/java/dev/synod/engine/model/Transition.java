@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 /** A step of a model: the instance of an action, and the state to which it leads. */
 @NullMarked
 public record Transition(ActionInstance instance, State to) {
-    /** Returns the name of the innermost action. */
+    /** Returns the name of the action. */
     public String action() {
         return instance.plan().disjunct().name();
     }

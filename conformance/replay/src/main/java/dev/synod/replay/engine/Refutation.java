@@ -55,7 +55,8 @@ public record Refutation(LoadedSpecification specification, SecondJudge second, 
         return reader.fitting(event, refused.from(), line).states().stream().limit(MOST_ASKED).anyMatch(state -> {
             State given = reader.given(state, event.event(), event.node(), line);
             return Arrays.stream(reader.logged(state, event.event(), event.node(), line)).noneMatch(Partial.class::isInstance)
-                    && event.plans().stream().anyMatch(plan -> second.allows(plan, reader.arguments(event, plan), state, given));
+                    && event.plans().stream()
+                            .anyMatch(plan -> second.allows(plan, event.event().action(), reader.arguments(event, plan), state, given));
         });
     }
 }

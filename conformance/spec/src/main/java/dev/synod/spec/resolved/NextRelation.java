@@ -57,7 +57,7 @@ public final class NextRelation {
     /**
      * One disjunct.
      *
-     * @param name  the innermost action's name
+     * @param name  the action's name: that of the outermost definition on the path that is not a group of other actions
      * @param names the names of all actions on the path
      * @param inner the actions that are conjuncts of a body without a name, as Receive is in {@code guard /\ Receive(p)}
      */
@@ -73,6 +73,22 @@ public final class NextRelation {
                 }
             }
             return calls;
+        }
+
+        /** Returns the name of the innermost action, which may be a helper of the one that names the disjunct. */
+        public String innermost() {
+            return calls().stream().findFirst().map(call -> call.getKey().name()).orElse(name);
+        }
+
+        /** Returns the application that names the disjunct; null if there is none. */
+        public @Nullable Call action() {
+            return calls().stream().map(Map.Entry::getKey).filter(call -> call.name().equals(name)).findFirst().orElse(null);
+        }
+
+        /** Returns the text of the action of which the disjunct is the whole or a part. */
+        public Expr definition() {
+            Call action = action();
+            return action == null ? body : action.operator().body();
         }
 
         /** Returns the conjuncts and the conditions that stand beside the path. */
@@ -145,9 +161,10 @@ public final class NextRelation {
      * @param identifiers the names of quantified identifiers to divide down to
      */
     public static List<Disjunct> divide(Expr next, String rootName, @Nullable String action, Set<String> identifiers) {
-        NextRelation relation = new NextRelation(rootName, action, identifiers, null);
-        relation.walk(next, List.of());
-        return relation.disjuncts;
+        List<Disjunct> all = new NextRelation(rootName, null, Set.of(), null).divided(next);
+        List<Disjunct> wanted = action == null && identifiers.isEmpty() ? all
+                : new NextRelation(rootName, action, identifiers, null).divided(next);
+        return wanted.stream().map(new ActionNames(all)::named).toList();
     }
 
     /**
@@ -155,9 +172,12 @@ public final class NextRelation {
      * several known actions counts as the first of them.
      */
     public static List<Disjunct> divideTo(Expr next, String rootName, Predicate<Definition> known) {
-        NextRelation relation = new NextRelation(rootName, null, Set.of(), known);
-        relation.walk(next, List.of());
-        return relation.disjuncts;
+        return new NextRelation(rootName, null, Set.of(), known).divided(next);
+    }
+
+    private List<Disjunct> divided(Expr next) {
+        walk(next, List.of());
+        return disjuncts;
     }
 
     /** Returns the actions that a relation applies anywhere, except under ENABLED. */

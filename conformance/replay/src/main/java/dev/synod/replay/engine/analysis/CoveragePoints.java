@@ -68,11 +68,16 @@ public final class CoveragePoints {
         Expr body = plan.disjunct().body();
         String action = plan.disjunct().name();
         Set<Integer> numbers = new HashSet<>();
-        numbers.add(actions.computeIfAbsent(action, name -> place(name, Kind.ACTION, name, definition(plan))));
+        numbers.add(actions.computeIfAbsent(action, name -> place(name, Kind.ACTION, name, plan.disjunct().definition())));
         if (specification.plans().stream().filter(p -> p.disjunct().name().equals(action)).map(p -> p.disjunct().body())
                 .anyMatch(other -> other != body)) {
             // The relation takes disjunctions apart, also inside of actions.
             numbers.add(number(action, Kind.DISJUNCT, body, body));
+        }
+        for (NextRelation.Node node : plan.disjunct().path()) {
+            if (node instanceof NextRelation.Call call && hasOtherArguments(action, call)) {
+                numbers.add(number(action, Kind.DISJUNCT, call.site(), call.site()));
+            }
         }
         own.put(plan, numbers);
         Walk walk = new Walk(action);
@@ -97,13 +102,11 @@ public final class CoveragePoints {
         return places.size() - 1;
     }
 
-    /** Returns the text of the action of which a disjunct is the whole or a part. */
-    private static Expr definition(Plan plan) {
-        return plan.disjunct().calls().stream()
-                .filter(c -> c.getKey().name().equals(plan.disjunct().name()))
-                .map(c -> c.getKey().operator().body())
-                .findFirst()
-                .orElse(plan.disjunct().body());
+    /** Returns whether the disjuncts of an action apply the operator of a call with other arguments too. */
+    private boolean hasOtherArguments(String action, NextRelation.Call call) {
+        return specification.plans().stream().map(Plan::disjunct).filter(disjunct -> disjunct.name().equals(action))
+                .flatMap(disjunct -> disjunct.calls().stream()).map(Map.Entry::getKey)
+                .anyMatch(other -> other.operator() == call.operator() && !source.text(other.site()).equals(source.text(call.site())));
     }
 
     /** Returns the number of places. */

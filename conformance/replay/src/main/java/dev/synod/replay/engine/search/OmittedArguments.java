@@ -44,7 +44,8 @@ public final class OmittedArguments {
                         specification.steps().transitions(from, plan, event.action(), reader.arguments(decoded, plan), to, collector)));
             }
             Encoding encoding = new Encoding(specification.values());
-            return steps.isEmpty() ? null : steps.stream().map(step -> step.arguments().entrySet().stream()
+            return steps.isEmpty() ? null : steps.stream().map(Transition::instance)
+                    .map(step -> step.plan().bindings(event.action(), step.context()).entrySet().stream()
                     .collect(Collectors.toMap(Map.Entry::getKey, argument -> encoding.of(argument.getValue())))).distinct().toList();
         } catch (EvalException | LimitException | SpecException e) {
             return null;

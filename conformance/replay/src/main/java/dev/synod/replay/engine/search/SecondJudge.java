@@ -61,17 +61,20 @@ public record SecondJudge(LoadedSpecification specification, Judge judge) {
     /**
      * Returns whether the second judge accepts a step that the engine refuses.
      *
+     * @param action    the name that the event gives; null if it gives none
      * @param arguments the arguments that are known
      * @param given     a state in which the variables are bound whose next value is known
      */
-    public boolean allows(Plan plan, Map<String, dev.synod.engine.value.Value> arguments, State from, State given) {
+    public boolean allows(Plan plan, String action, Map<String, dev.synod.engine.value.Value> arguments, State from, State given) {
         Encoding encoding = new Encoding(specification.values());
         Map<String, Value> values = new LinkedHashMap<>();
         if (plan == specification.stuttering() || arguments.values().stream().anyMatch(dev.synod.engine.model.Partial.class::isInstance)) {
             return false;
         }
         arguments.forEach((name, value) -> values.put(name, encoding.of(value)));
-        return judge != null && judge.allows(plan.disjunct().name(), values, values(from), values(given));
+        // The arguments of an event that names the helper are the helper's.
+        String name = plan.disjunct().innermost().equals(action) ? action : plan.disjunct().name();
+        return judge != null && judge.allows(name, values, values(from), values(given));
     }
 
     /** Describes the disagreement on an event that only the second judge accepts. */

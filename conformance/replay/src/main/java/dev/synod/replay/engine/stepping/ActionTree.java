@@ -375,7 +375,7 @@ final class ActionTree {
         }
         Map<String, Value> args = new LinkedHashMap<>();
         String name = plan.disjunct().name();
-        for (String argument : plan.arguments(name)) {
+        for (String argument : plan.shownArguments()) {
             if (plan.target(name, argument) instanceof Plan.Identifier identifier && bound.containsKey(identifier.id())) {
                 args.put(argument, bound.get(identifier.id()));
             }

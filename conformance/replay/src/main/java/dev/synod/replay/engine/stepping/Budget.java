@@ -66,8 +66,8 @@ final class Budget {
             }
         }
         for (Plan other : specification.plans()) {
-            String leaf = other.disjunct().name();
-            if (inside.contains(leaf) && !leaf.equals(disjunct.name())
+            String leaf = other.disjunct().innermost();
+            if (inside.contains(leaf) && !leaf.equals(disjunct.innermost())
                     && !Arrays.equals(counted(other.disjunct()), counted(disjunct))) {
                 throw new SpecException("the model counts " + String.join(", ", actions) + ", but "
                         + disjunct.name() + " has " + leaf + " inside, so its steps cannot be counted. "
@@ -120,11 +120,11 @@ final class Budget {
             if (leaf == null || leaf.parameters().stream().anyMatch(p -> p.arity() > 0)) {
                 throw cannot(calls.get(0).name() + " is not an operator of the module with plain parameters");
             }
-            int[] others = counts.putIfAbsent(disjunct.name(), counted);
+            int[] others = counts.putIfAbsent(disjunct.innermost(), counted);
             if (others != null && !Arrays.equals(others, counted)) {
-                throw cannot(disjunct.name() + " counts in one place of the next-state relation and not in another");
+                throw cannot(disjunct.innermost() + " counts in one place of the next-state relation and not in another");
             }
-            leaves.put(disjunct.name(), leaf);
+            leaves.put(disjunct.innermost(), leaf);
         }
         String variables = actions.stream().map(a -> PREFIX + "Times_" + a).collect(Collectors.joining(", "));
         StringBuilder text = new StringBuilder();

@@ -153,7 +153,7 @@ public class Stepper {
 
     public Optional<int[]> beside(Set<String> actions, int[] state) {
         for (ActionTree disjunct : disjuncts) {
-            if (!actions.contains(disjunct.name()) && !disjunct.spent(state)) {
+            if (!actions.contains(disjunct.name()) && !actions.contains(disjunct.plan.disjunct().innermost()) && !disjunct.spent(state)) {
                 Optional<int[]> other = Arrays.stream(disjunct.steps(state).next()).map(next -> disjunct.after(state, next))
                         .filter(after -> !Arrays.equals(after, state)).findFirst();
                 if (other.isPresent()) {

@@ -1,0 +1,101 @@
+package dev.synod.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.engine.State;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModelEvaluator;
+import dev.synod.engine.model.ModelLoader;
+import dev.synod.tlc.Configuration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An action has the name that Next gives it, whatever helpers it is written with. */
+class ActionNamesTest {
+    @TempDir
+    private Path folder;
+
+    private Path module(String next) throws IOException {
+        return Files.writeString(folder.resolve("Job.tla"), """
+                ---- MODULE Job ----
+                VARIABLE x
+                Init == x = 0
+                Move(a, b) == x = a /\\ x' = b
+                Start == Move(0, 1)
+                Finish == Move(1, 2)
+                Cancel == Move(0, 3) \\/ Move(1, 3)
+                Reset == \\E from \\in {1, 2, 3} : LET to == 0 IN Move(from, to)
+                Back(a, b) == Move(b, a)
+                Work == Start \\/ Finish
+                Alias == Start
+                Next == %s
+                ====
+                """.formatted(next));
+    }
+
+    private Model model(String next) throws IOException {
+        return ModelLoader.load(module(next), Configuration.parse("Job.cfg", "INIT Init NEXT Next"), List.of());
+    }
+
+    private CommandRun replay(String next, String log, String... options) throws IOException {
+        Path mapping = Files.writeString(folder.resolve("m.json"), """
+                {"format":"synod-mapping/1","action":"/e","arguments":{"Move":{"b":"/b"}}}""");
+        Path file = Files.writeString(folder.resolve("run.log"), log.replace('\'', '"').replace('|', '\n'));
+        List<Object> command = new ArrayList<>(List.of("replay", file, "--spec", module(next), "--mapping", mapping, "--incomplete"));
+        command.addAll(List.of(options));
+        return CommandRun.of(command);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            Start                               ; Start
+            Work \\/ Cancel \\/ Reset           ; Start Finish Cancel Reset
+            Alias \\/ Move(1, 2)                ; Alias Move
+            x # 9 /\\ Work                      ; Start Finish
+            IF x = 0 THEN Start ELSE Back(0, 1) ; Start Back
+            """)
+    void helpersDoNotNameActions(String next, String names) throws IOException {
+        assertThat(model(next).actions().names()).containsExactly(names.split(" "));
+    }
+
+    @Test
+    void aStepIsShownWithTheParametersOfItsOwnAction() throws IOException {
+        Model model = model("\\E a \\in {5}, b \\in {0} : Back(a, b)");
+        ModelEvaluator evaluator = new ModelEvaluator(model);
+        List<State> initial = new ArrayList<>();
+        evaluator.initialStates(model.engine().unknown(), initial::add);
+        assertThat(evaluator.transitions(initial.get(0))).extracting(step -> step.instance().shown()).containsExactly("Back(a = 5, b = 0)");
+    }
+
+    @Test
+    void coverageListsWhatSharesAHelperAndNeverOccurs() throws IOException {
+        String[] all = {"--coverage", "--coverage-threshold", "100"};
+        for (String log : List.of("{'e':'Start'}|{'e':'Finish'}", "{'e':'Move','b':1}|{'e':'Move','b':2}")) {
+            replay("Work", log, all).ending(0);
+            assertThat(replay("Work \\/ Reset", log, all).ending(1)).contains("2 of 3 actions", "Reset");
+        }
+        assertThat(replay("Start \\/ Cancel", "{'e':'Start'}|{'e':'Cancel'}", all).ending(1)).contains("Move(0, 3)");
+        assertThat(replay("Move(0, 1) \\/ Move(1, 2)", "{'e':'Move','b':1}", all).ending(1)).contains("Move(1, 2)");
+    }
+
+    @Test
+    void bothEvaluatorsTakeEitherName() throws IOException {
+        assertThat(replay("Work", "{'e':'Finish'}", "--second-opinion").ending(1)).containsPattern("enabled +Start").doesNotContain("Move");
+        replay("Work", "{'e':'Move','b':2}", "--second-opinion").ending(1);
+        replay("Work", "{'e':'Move','b':1}|{'e':'Finish'}", "--second-opinion").ending(0);
+    }
+
+    @Test
+    void vacuityNamesTheDeadAction() throws IOException {
+        Files.writeString(folder.resolve("Job.cfg"), "INIT Init NEXT Next CHECK_DEADLOCK FALSE");
+        assertThat(CommandRun.of(List.of("check", module("Cancel \\/ Finish"), "--engine", "synod")).ending(0))
+                .contains("the action Finish is never taken").doesNotContain("action Move");
+    }
+}
