@@ -80,6 +80,8 @@ final class DraftCommand implements Callable<Integer> {
                     + (config == null ? "" : " --cfg " + Words.shell(config)) + (next == null ? "" : " --next " + next) + " --incomplete");
         }
         console.flush();
+        draft.failure().ifPresent(why -> spec.commandLine().getErr().println("synod draft cannot help with this log: " + why
+                + ". Write the mapping by hand (see mappings.md in the manual)"));
         return ExitCode.AS_EXPECTED.status();
     }
 }

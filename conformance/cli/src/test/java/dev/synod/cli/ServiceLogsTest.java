@@ -25,6 +25,7 @@ class ServiceLogsTest {
             Finish == phase = 1 /\\ phase' = 2
             Spin == (\\E a, b \\in 1..1000000 : a + b + phase < 0) /\\ UNCHANGED phase
             Next == Start \\/ Finish
+            Endless == Next \\/ phase' = phase + 1
             Slow == Next \\/ Spin
             ====
             """;
@@ -88,6 +89,88 @@ class ServiceLogsTest {
         assertThat(replay(BY_ID, WHOLE + "{'id':2,'e':'View'}").ending(0)).contains("1 run: 1 ok", "skipped   1 line");
         replay(BY_ID + ",'variables':{'phase':'/p'},'absent':'any'", WHOLE + "{'id':2,'e':'View','p':2}").ending(3);
         replay(BY_ID, "{'id':2,'e':'View'}").ending(3);
+    }
+
+    private static String window(String earlier) {
+        return "'runs':{'by':'/id','first':{'/e':'Start'},'last':{'/e':'Finish'},'earlier':'" + earlier + "'}";
+    }
+
+    @Test
+    void runsThatBeganBeforeTheLogAreCounted() throws IOException {
+        String log = "{'id':7,'e':'Finish'}|" + WHOLE + "{'id':8,'e':'Finish'}|";
+        assertThat(replay(window("none"), log).ending(1)).contains("lacks its \"first\" line", "\"earlier\"");
+        assertThat(replay(BY_ID, log).ending(1)).contains("\"earlier\"");
+        assertThat(replay(window("check"), log).ending(0)).contains("3 ok", "2 runs only in part");
+        assertThat(replay(window("skip"), log).ending(0)).contains("1 run: 1 ok", "not checked: 2 runs that began before the log");
+        replay(window("skip"), "{'id':7,'e':'Finish'}").ending(3);
+        replay("'runs':{'first':{'/e':'Start'},'earlier':'check'}", "{'e':'Finish'}|{'e':'Start'}", "--incomplete").ending(0);
+        assertThat(replay("'runs':{'by':'/id','earlier':'skip'}", log).ending(2)).contains("Say which line begins a run");
+    }
+
+    @Test
+    void aWindowExcusesOnlyAMissingBeginning() throws IOException {
+        for (String earlier : List.of("skip", "check")) {
+            replay(window(earlier), WHOLE + "{'id':1,'e':'Finish'}").ending(1);
+            replay(window(earlier).replace("Finish", "Purge"), "{'id':1,'e':'Finish'}|" + WHOLE, "--incomplete").ending(1);
+            replay(window(earlier) + ",'time':'/t','order':'time'", "{'id':1,'e':'Finish','t':1}|{'id':1,'e':'Start','t':2}").ending(1);
+        }
+        replay(window("check") + ",'variables':{'phase':'/p'}", "{'id':1,'e':'Finish','p':1}").ending(1);
+        assertThat(replay(window("check"), "{'id':1,'e':'Finish'}", "--next", "Endless").ending(3)).contains("more than 10000");
+    }
+
+    @Test
+    void aRunIsEarlierOnlyIfNoMergedLogHasItsFirstLine() throws IOException {
+        String other = write("other.log", "{'id':1,'e':'Start','t':5,'n':'b'}").toString();
+        String log = "{'id':7,'e':'Finish','t':1,'n':'a'}|{'id':1,'e':'Finish','t':%d,'n':'a'}";
+        for (String earlier : List.of("skip", "check")) {
+            String keys = window(earlier) + ",'time':'/t','node':'/n'";
+            assertThat(replay(keys, log.formatted(6), "--merge", "--incomplete", other).ending(0)).contains("began before the log");
+            replay(keys, log.formatted(4), "--merge", "--incomplete", other).ending(1);
+        }
+    }
+
+    @Test
+    void eachElementOfABatchIsAnEvent() throws IOException {
+        String keys = "'records':'/jobs/*/events/*'," + BY_ID.replace("/id", "/../id");
+        String log = "{'jobs':[{'id':1,'events':[{'e':'Start'}%s]},{'id':2}]}|{'e':'View'}|{'jobs':[{'id':1,'events':[{'e':'Finish'}]}]}";
+        assertThat(replay(keys, log.formatted("")).ending(0)).contains("ok, 2 events", "nothing at /jobs/1/events");
+        replay(keys, log.formatted(",{'e':'Start'}")).ending(1);
+        assertThat(replay(keys, log.formatted(",7")).ending(2)).contains("a JSON number at /jobs/0/events/1");
+        replay(keys, log.formatted(",{'e':'Start','e':'View'}")).ending(2);
+        replay(keys.replace("jobs/*", "jobs/0"), log.formatted("")).ending(2);
+        replay(keys.replace("events", "evnts"), log.formatted("")).ending(3);
+    }
+
+    @Test
+    void aBatchIsSortedByTimesWithAnyFormOfOffset() throws IOException {
+        String keys = "'records':'/events/*','time':'/t','order':'time'," + window("none");
+        String log = "{'events':[{'id':1,'e':'Finish','t':'2026-01-31T10:00:00.000+0000'},{'id':1,'e':'Start','t':'2026-01-31%s'}]}";
+        for (String time : List.of("T10:30:00+0100", " 09:00:00 +0000", " 09:00:00.5 +0000 UTC", "T10:00:00Z")) {
+            replay(keys, log.formatted(time)).ending(0);
+        }
+        replay(keys, log.formatted("T09:30:00-0100")).ending(1);
+    }
+
+    @Test
+    void theOffsetsInAHistoryNeedNoColon() throws IOException {
+        String call = "{'process':%d,'type':'invoke','f':'%s','time':'2026-01-31T%s'}|"
+                + "{'process':%1$d,'type':'ok','f':'%2$s','time':'2026-01-31T%3$s'}|";
+        Path module = Files.writeString(folder.resolve("Job.tla"), JOB);
+        for (String offset : List.of("+0000", " +0100")) {
+            Path history = write("history.json",
+                    call.formatted(1, "Start", "10:00:00+0000") + call.formatted(2, "Finish", "10:30:00" + offset));
+            CommandRun.of(List.of("linearize", history, "--spec", module)).ending(offset.equals("+0000") ? 0 : 1);
+        }
+    }
+
+    @Test
+    void aDraftSaysWhenItCannotHelp() throws IOException {
+        List<Object> draft = List.of("draft", write("run.log", WHOLE), "--spec", Files.writeString(folder.resolve("Job.tla"), JOB));
+        assertThat(CommandRun.of(draft).ending(0)).doesNotContain("cannot help");
+        for (String log : List.of("{'colour':'red'}|{'colour':'blue'}", "{'events':[{'e':'Start'},{'e':'Finish'}]}")) {
+            write("run.log", log);
+            assertThat(CommandRun.of(draft).ending(0)).containsOnlyOnce("cannot help");
+        }
     }
 
     @Test

@@ -245,7 +245,7 @@ public final class Replayer implements Closeable {
         if (logs.isEmpty() || !merge && logs.size() > 1) {
             throw new IllegalArgumentException(logs.size() + " logs");
         }
-        RunBatches batches = new RunBatches(run -> replayRun(logs, merge, run).ofRun(run.runName()), this::close, results);
+        RunBatches batches = new RunBatches(run -> advised(replayRun(logs, merge, run), run).ofRun(run.runName()), this::close, results);
         String error = null;
         try {
             Optional<Supplier<TraceSource>> readers = merge ? Optional.empty() : formats.readersInOrder(logs.get(0));
@@ -264,6 +264,11 @@ public final class Replayer implements Closeable {
         if (error != null) {
             results.accept(ValidatedTrace.unusable(MergedReplay.name(logs), error));
         }
+    }
+
+    private static ValidatedTrace advised(ValidatedTrace run, TraceFormats formats) {
+        return !(run.verdict() instanceof Verdict.Diverged) ? run
+                : formats.advice(run.result().events()).map(text -> run.plus(Finding.of(FindingKind.INPUT_WARNING, text))).orElse(run);
     }
 
     ValidatedTrace replayRun(List<Path> logs, boolean merge, TraceFormats formats) {

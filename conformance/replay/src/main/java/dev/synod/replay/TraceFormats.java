@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
@@ -50,7 +51,7 @@ public final class TraceFormats {
     private final Run run;
 
     /** A run with its name, and the way to open each of its files, alone or as one part of several. */
-    private record Run(String name, BiFunction<String, Boolean, TraceSource> opener) {}
+    private record Run(String name, BiFunction<String, Boolean, TraceSource> opener, LongFunction<Optional<String>> advice) {}
 
     private TraceFormats(Mapping mapping, Map<String, Value> constants, Map<Path, List<Path>> rotated) {
         this(mapping, constants, rotated, null);
@@ -184,7 +185,7 @@ public final class TraceFormats {
             return;
         }
         LogRun.each(mapping, texts(logs), each -> found.accept(new TraceFormats(mapping, constants, rotated,
-                new Run(each.name(), (file, part) -> each.open(file, constants, part)))));
+                new Run(each.name(), (file, part) -> each.open(file, constants, part), each::advice))));
     }
 
     private Map<String, Supplier<InputStream>> texts(List<Path> logs) {
@@ -206,7 +207,7 @@ public final class TraceFormats {
     /** Returns the formats that read an edited run in the place of its files. */
     TraceFormats edited(EditableRun original, EditableRun.Edit edit) {
         return new TraceFormats(mapping, constants, rotated,
-                new Run("", (file, part) -> withConstants(original.open(file, edit, constants, part))));
+                new Run("", (file, part) -> withConstants(original.open(file, edit, constants, part)), events -> Optional.empty()));
     }
 
     /**
@@ -225,6 +226,11 @@ public final class TraceFormats {
             }
         });
         return headers.get(0);
+    }
+
+    /** Returns advice on the mapping if the run that is read diverges after some events. */
+    Optional<String> advice(long explained) {
+        return run == null ? Optional.empty() : run.advice().apply(explained);
     }
 
     /** Returns what tells the run that is read from the others in its files; empty if there are none. */

@@ -50,6 +50,18 @@ public final class ValidatedDraft {
     private final long start = System.nanoTime();
     private final Map<String, Long> scores = new HashMap<>();
 
+    private record Outcome(String text, boolean explains) {
+        static Outcome explaining(String part) {
+            return new Outcome("it explains " + part, true);
+        }
+
+        /** The line is 0 if the mapping cannot be used. */
+        static Outcome stoppedAt(long line) {
+            return new Outcome(line == 0 ? "it could not be replayed; synod replay says why"
+                    : "no guess explains the log up to line " + line, false);
+        }
+    }
+
     private ValidatedDraft(Path log, SpecConfiguration configuration, Replayer replayer) {
         this.log = log;
         this.configuration = configuration;
@@ -70,20 +82,20 @@ public final class ValidatedDraft {
                 draft.improve(text -> trials.score(text, LONG), LONG, trials::mayGoOn);
             }
             if (shape.constants().isEmpty()) {
-                draft.replayed(trials.outcome(draft.text()));
+                Outcome outcome = trials.outcome(draft.text());
+                draft.replayed(outcome.text(), outcome.explains());
             }
         }
         return draft;
     }
 
     /** Replays the finished draft. Lines are counted, because the number of a line says nothing of its place in a sorted log. */
-    private String outcome(String mapping) {
-        String unusable = "it could not be replayed; synod replay says why";
+    private Outcome outcome(String mapping) {
         OptionalLong ofRuns = firstUnexplainedOfRuns(mapping, LONG);
         if (ofRuns.isPresent() && ofRuns.getAsLong() == Long.MAX_VALUE) {
-            return head(LONG).length < head(LONG + 1).length ? "it explains the first " + LONG + " lines" : "it explains the log";
+            return Outcome.explaining(head(LONG).length < head(LONG + 1).length ? "the first " + LONG + " lines" : "the log");
         } else if (ofRuns.isPresent()) {
-            return ofRuns.getAsLong() == 0 ? unusable : "no guess explains the log up to line " + ofRuns.getAsLong();
+            return Outcome.stoppedAt(ofRuns.getAsLong());
         }
         try (TraceSource whole = open(mapping)) {
             Set<Long> lines = new HashSet<>();
@@ -98,11 +110,11 @@ public final class ValidatedDraft {
                 }
             }, ReplayListener.NONE);
             if (result.exitCode() == 0) {
-                return lines.size() > LONG ? "it explains the first " + LONG + " lines that are steps" : "it explains the log";
+                return Outcome.explaining(lines.size() > LONG ? "the first " + LONG + " lines that are steps" : "the log");
             }
-            return whole.line() == 0 ? unusable : "no guess explains the log up to line " + whole.line();
+            return Outcome.stoppedAt(whole.line());
         } catch (TraceFormatException | UncheckedIOException e) {
-            return unusable;
+            return Outcome.stoppedAt(0);
         }
     }
 

@@ -30,7 +30,7 @@ class StepsWithoutIdTest {
             VARIABLES phase, durable
             Init == phase = "new" /\\ durable = FALSE
             Write == phase = "new" /\\ phase' = "written" /\\ UNCHANGED durable
-            Sync == durable' = TRUE /\\ UNCHANGED phase
+            Sync == phase = "written" /\\ durable' = TRUE /\\ UNCHANGED phase
             Ack == phase = "written" /\\ durable /\\ phase' = "acked" /\\ UNCHANGED durable
             Next == Write \\/ Sync \\/ Ack
             ====

@@ -38,6 +38,7 @@ public final class RunReport {
     private final Map<String, Long> actions = new LinkedHashMap<>();
     private @Nullable SkippedLines skipped;
     private long runs;
+    private long inPart;
     private long events;
     private long unlisted;
 
@@ -72,6 +73,7 @@ public final class RunReport {
         run.warnings().forEach(warning -> note(warning, result));
         boolean unfinished = examination.isUnfinished(result);
         String word = result.verdict() instanceof Verdict.Malformed ? "invalid" : result.verdict().word();
+        inPart += result.header() != null && result.header().source().containsKey("beganEarlier") && result.exitCode() == 0 ? 1 : 0;
         String verdict = result.saysNothing() ? "without events" : word;
         long count = verdicts.merge(unfinished ? "incomplete" : verdict, 1L, Long::sum);
         boolean ok = result.verdict() instanceof Verdict.Ok && result.exitCode() == 0 && !unfinished;
@@ -121,7 +123,7 @@ public final class RunReport {
         lines.add(runs + (runs == 1 ? " run: " : " runs: ") + verdicts.entrySet().stream().map(e -> e.getValue() + " " + e.getKey())
                 .collect(Collectors.joining(", ")));
         lines.add("  checked   " + Words.of(events, "event") + ", " + actions.values().stream().filter(count -> count > 0).count() + " of "
-                + actions.size() + " actions taken");
+                + actions.size() + " actions taken" + (inPart == 0 ? "" : "; " + Words.of(inPart, "run") + " only in part"));
         if (skipped != null && skipped.lines() > 0) {
             lines.add("  skipped   " + skipped);
         }

@@ -458,7 +458,8 @@ public class CausalMerge implements Closeable {
                 if (event == null) {
                     ended = true;
                 } else {
-                    boolean furtherStep = event.clock() == null && previous != null && source.line() == lastLine;
+                    boolean furtherStep = event.clock() == null && previous != null && source.line() == lastLine
+                            && event.node().equals(previous.node()) && Objects.equals(event.details().time(), previous.details().time());
                     if (!furtherStep) {
                         check(event);
                     }

@@ -161,11 +161,14 @@ final class Lanes {
         if (sorted.get(0).event().clock() != null) {
             return List.of(sorted);
         }
+        // The records of a batch share a line too, but may be concurrent.
+        boolean oneStepEach = ForwardingTrace.origin(log) instanceof MappedLog mapped
+                && mapped.mapping().keys().allRules().allMatch(rule -> rule.steps().size() <= 1);
         List<List<Entry>> lanes = new ArrayList<>();
         List<Entry> lane = null;
         Entry previous = null;
         for (Entry entry : sorted) {
-            if (lane == null || !isFurtherStep(entry, previous)) {
+            if (lane == null || oneStepEach || !isFurtherStep(entry, previous)) {
                 lane = lanes.stream().filter(each -> follows(entry.event(), each.get(each.size() - 1).event(), log.header()))
                         .findFirst().orElseGet(ArrayList::new);
             }

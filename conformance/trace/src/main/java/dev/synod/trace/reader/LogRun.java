@@ -3,9 +3,11 @@ package dev.synod.trace.reader;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.mapping.LoadedMapping;
+import dev.synod.trace.reader.mapping.RunKeys;
 import dev.synod.trace.reader.syntax.Records;
 import java.io.InputStream;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -37,7 +39,7 @@ public final class LogRun {
      */
     public static void each(@Nullable Mapping given, Map<String, Supplier<InputStream>> logs, Consumer<LogRun> found) {
         LoadedMapping mapping = (given == null ? ShiVizCalls.mapping() : given).loaded();
-        new RunFinder(mapping, logs, (name, records) -> found.accept(new LogRun(name, records, given == null))).run();
+        new RunFinder(mapping, logs, true, (name, records) -> found.accept(new LogRun(name, records, given == null))).run();
     }
 
     RunRecords records() {
@@ -52,6 +54,20 @@ public final class LogRun {
     /** Returns what tells this run from the others of its logs; empty if there are none. */
     public String name() {
         return name;
+    }
+
+    /** Returns advice for a divergence after some events, if the reason may be that the run began before the log. */
+    public Optional<String> advice(long explained) {
+        RunKeys keys = records.mapping().keys().runs;
+        if (!records.mayBeEarlier || keys == null || keys.earlier() != RunKeys.Earlier.NONE) {
+            return Optional.empty();
+        }
+        String setting = "say \"earlier\":\"check\" or \"skip\" under \"runs\"";
+        if (keys.hasBeginning()) {
+            return Optional.of("the run lacks its \"" + (keys.first() == null ? "start" : "first") + "\" line. If it began before the log, "
+                    + setting);
+        }
+        return explained > 0 ? Optional.empty() : Optional.of("if the run began before the log, " + setting + ", beside \"first\"");
     }
 
     /** Opens the part of the run that is in a log; the other parameters are those of {@link MappedReader#open}. */

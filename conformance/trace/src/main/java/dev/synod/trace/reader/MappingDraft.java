@@ -65,6 +65,7 @@ public final class MappingDraft {
     private boolean trying;
     /** What the last replay showed; null if there was none. */
     private @Nullable String replayed;
+    private @Nullable String failure;
     /** The fields that are read in every line, and those that are read in the lines of some actions. */
     private final Set<JsonPointer> read = new HashSet<>();
     private final Set<JsonPointer> arguments = new HashSet<>();
@@ -114,10 +115,17 @@ public final class MappingDraft {
         return reached == DraftChoices.ALL;
     }
 
-    /** Notes what a replay of the finished draft showed. */
-    public void replayed(String outcome) {
+    /** Notes what a replay of the finished draft showed, and whether it explained the lines that were tried. */
+    public void replayed(String outcome, boolean explains) {
+        failure = explains ? null : outcome;
         replayed = outcome;
         write();
+    }
+
+    /** Returns why the draft is of no use as it is; empty if it may be. */
+    public Optional<String> failure() {
+        return read.isEmpty() && actionField == null ? Optional.of("no field of a line matches an action or a variable")
+                : Optional.ofNullable(failure);
     }
 
     /** Returns what a replay of the draft showed, and which fields it does not check. */

@@ -54,11 +54,16 @@ final class ObjectSplitter {
     private final List<Line> early = new ArrayList<>();
     private final Map<String, Line> lastOfNodes = new HashMap<>();
     private @Nullable Run latest;
+    /** The steps without an id, once all are read; null if there are none, or the lines are in order. */
+    private @Nullable StepsWithoutId reordered;
+    /** Whether the section itself may have begun before the log. */
+    boolean mayBeEarlier;
 
     private static final class Run {
         private final List<String> id;
         private final RunLines lines = new RunLines();
         private boolean running;
+        private boolean begun;
         /** The number of steps without an id before it began. */
         private int stepsBefore;
         private long endedAt = Long.MAX_VALUE;
@@ -67,6 +72,7 @@ final class ObjectSplitter {
             this.id = id;
             lines.use = use;
             lines.idle = true;
+            lines.mayBeEarlier = use == 1 && !id.isEmpty();
         }
 
         boolean hasEnded() {
@@ -117,12 +123,17 @@ final class ObjectSplitter {
             // Its lines follow a run that was reported, and are no part of the next.
             run = null;
         }
-        if (run == null || begins && (run.running || run.hasEnded()) || run.hasEnded() && !mapping.keys().unordered && (step || setup)) {
+        if (run != null && begins && !run.hasEnded() && (keys.last() != null || mapping.keys().end != null)) {
+            // An earlier object would have ended first, so these are steps out of order.
+            run.lines.mayBeEarlier = false;
+        }
+        if (run == null || isOver(run, begins, step || setup)) {
             run = new Run(id, 1 + (run == null ? uses.getOrDefault(id, 0) : run.lines.use));
             current.put(id, run);
             run.lines.before = begins || step || setup ? null : reported.get(id);
             runs.add(run);
         }
+        run.begun |= begins;
         run.running |= begins || step && !setup;
         run.stepsBefore = run.lines.idle ? steps.size() : run.stepsBefore;
         run.lines.idle &= !(begins || step || setup || ends && run.lines.use == 1);
@@ -144,6 +155,11 @@ final class ObjectSplitter {
             }
             run.endedAt = line.position();
         }
+    }
+
+    /** Returns whether a line begins the next run of an id. In a log without order, a run's first step need not be its first line. */
+    private boolean isOver(Run run, boolean begins, boolean stepOrSetup) {
+        return mapping.keys().unordered ? begins && run.begun : begins && run.running || run.hasEnded() && (begins || stepOrSetup);
     }
 
     /** A skipped line that says nothing about any run is read, counted and judged once, with the run before it. */
@@ -183,8 +199,15 @@ final class ObjectSplitter {
         lines.object = keys.name(run.id);
         lines.shared = until == Long.MAX_VALUE ? shared : shared.stream().takeWhile(line -> line.position() < until).toList();
         lines.lastOfNodes = Map.copyOf(lastOfNodes);
-        int from = inOrder ? run.stepsBefore : 0;
-        lines.stepsWithoutId = steps.subList(from, steps.size()).stream().takeWhile(step -> step.position() < until).toList();
+        lines.ended = run.hasEnded();
+        lines.mayBeEarlier &= mayBeEarlier && !run.begun;
+        StepsWithoutId all = reordered;
+        if (all == null) {
+            List<Line> during = steps.subList(run.stepsBefore, steps.size()).stream().takeWhile(step -> step.position() < until).toList();
+            lines.stepsWithoutId = own -> during;
+        } else {
+            lines.stepsWithoutId = own -> all.during(own).stream().filter(step -> step.position() < until).toList();
+        }
         lines.notes = steps.isEmpty() || steps.get(0).position() > until ? notes : Stream.concat(notes.stream(), Stream.of(file + ":"
                 + steps.get(0).number() + " is a step without " + fields() + "; every such line is taken as a step of each run that has "
                 + "begun and not ended, and is not checked if there is none")).toList();
@@ -202,6 +225,7 @@ final class ObjectSplitter {
         }
         long lastEnd = runs.stream().filter(run -> !run.lines.idle).mapToLong(run -> run.endedAt).max().orElse(Long.MAX_VALUE);
         requireRuns(lastEnd);
+        reordered = inOrder || steps.isEmpty() ? null : new StepsWithoutId(mapping, file, steps);
         Run ofOthers = new Run(List.of(), 1);
         ofOthers.lines.idle = false;
         // Without a step, no run has taken these.

@@ -7,6 +7,7 @@ import dev.synod.trace.reader.RunRecords.Part;
 import dev.synod.trace.reader.mapping.Condition;
 import dev.synod.trace.reader.mapping.LoadedMapping;
 import dev.synod.trace.reader.mapping.MappingUse;
+import dev.synod.trace.reader.mapping.RunKeys;
 import dev.synod.trace.reader.mapping.SkipWatch;
 import dev.synod.trace.reader.syntax.LogRecords;
 import dev.synod.trace.reader.syntax.Pointers;
@@ -38,8 +39,14 @@ final class RunFinder {
     /** The last run is held back, because it reports the lines of the ids that have no run. */
     private @Nullable RunRecords held;
     private String heldName = "";
+    /** Whether the logs can be opened more than once. */
+    private final boolean reopens;
+    /** The runs that began before the logs and are left out. */
+    private long leftOut;
+    private String firstLeftOut = "";
 
-    RunFinder(LoadedMapping mapping, Map<String, Supplier<InputStream>> logs, BiConsumer<String, RunRecords> found) {
+    RunFinder(LoadedMapping mapping, Map<String, Supplier<InputStream>> logs, boolean reopens, BiConsumer<String, RunRecords> found) {
+        this.reopens = reopens;
         this.mapping = mapping;
         this.logs = logs;
         this.found = found;
@@ -50,7 +57,7 @@ final class RunFinder {
     /** Reports at least one run, or throws a {@link TraceFormatException}. */
     void run() {
         try {
-            if (!mapping.keys().hasRuns()) {
+            if (!mapping.keys().hasRuns() && reopens) {
                 Map<String, Part> parts = new LinkedHashMap<>();
                 logs.keySet().forEach(file -> parts.put(file, new Part(() -> records(file), List.of(), List.of())));
                 hold("", parts);
@@ -62,6 +69,12 @@ final class RunFinder {
         } catch (TraceFormatException e) {
             release(unowned);
             throw e;
+        }
+        if (held == null && leftOut > 0) {
+            // A run without events makes the verdict unknown.
+            Map<String, RunLines> nothing = new LinkedHashMap<>();
+            logs.keySet().forEach(file -> nothing.put(file, new RunLines()));
+            hold("", Part.of(mapping, nothing, Map.of()));
         }
         release(unowned);
     }
@@ -118,17 +131,26 @@ final class RunFinder {
 
     /** Takes the lines of a run in the logs that have its id, and what each log has of any other id. */
     private void report(String name, Map<String, RunLines> own, Map<String, RunLines> rest) {
-        if (!RunRecords.isNoRun(mapping, own, unowned)) {
-            hold(name, Part.of(mapping, own, rest));
+        if (RunRecords.isNoRun(mapping, own, unowned)) {
+            return;
+        }
+        boolean earlier = own.values().stream().allMatch(lines -> lines.mayBeEarlier)
+                && !own.values().stream().allMatch(lines -> lines.idle);
+        if (earlier && Objects.requireNonNull(mapping.keys().runs).earlier() == RunKeys.Earlier.SKIP) {
+            firstLeftOut = leftOut++ == 0 ? name : firstLeftOut;
+            own.values().forEach(lines -> unowned.leftOut(lines.unpacked().size() + (lines.end == null ? 0 : 1)));
+        } else {
+            hold(name, Part.of(mapping, own, rest)).mayBeEarlier = earlier;
         }
     }
 
-    private void hold(String name, Map<String, Part> parts) {
+    private RunRecords hold(String name, Map<String, Part> parts) {
         release(null);
         heldName = name;
-        held = new RunRecords(mapping, parts, pointer -> mapping.keys().runs != null && occurring.computeIfAbsent(pointer,
+        held = new RunRecords(mapping, parts, pointer -> reopens && mapping.keys().runs != null && occurring.computeIfAbsent(pointer,
                 key -> logs.keySet().stream().anyMatch(file -> occurs(pointer, file))));
         held.names = names;
+        return held;
     }
 
     private void release(@Nullable SkipWatch skipped) {
@@ -136,6 +158,10 @@ final class RunFinder {
         held = null;
         if (run != null) {
             run.unowned = skipped;
+            if (skipped != null && leftOut > 0) {
+                run.leftOut = "not checked: " + leftOut + (leftOut == 1 ? " run" : " runs") + " that began before the log"
+                        + (firstLeftOut.isEmpty() ? "" : ", first " + firstLeftOut);
+            }
             found.accept(heldName, run);
         }
     }

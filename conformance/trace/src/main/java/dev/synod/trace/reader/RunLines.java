@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +28,12 @@ final class RunLines {
     @Nullable RunLines before;
     /** The lines that belong to several runs. */
     List<Line> shared = List.of();
-    /** The steps without an id that may belong to it. Unless they are in order, those from before it began are among them. */
-    List<Line> stepsWithoutId = List.of();
+    /** Returns this log's steps without an id that belong to it, given its lines in each log that has its id. */
+    Function<Map<String, RunLines>, List<Line>> stepsWithoutId = run -> List.of();
+    /** Whether it is of an object, and has that object's last line. */
+    boolean ended;
+    /** Whether no line shows that it began within the log. */
+    boolean mayBeEarlier;
     /** The line with the greatest clock of each node, among those of all objects. */
     Map<String, Line> lastOfNodes = Map.of();
     /** The line that ends the run. */

@@ -11,9 +11,9 @@ import dev.synod.trace.reader.mapping.EventMapper;
 import dev.synod.trace.reader.mapping.LoadedMapping;
 import dev.synod.trace.reader.mapping.LoggedValues;
 import dev.synod.trace.reader.mapping.MappingUse;
+import dev.synod.trace.reader.mapping.RunKeys;
 import dev.synod.trace.reader.mapping.SetupLines;
 import dev.synod.trace.reader.mapping.SkipWatch;
-import dev.synod.trace.reader.syntax.LogRecords;
 import dev.synod.trace.reader.syntax.Pointers;
 import dev.synod.trace.reader.syntax.Records;
 import java.io.InputStream;
@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -37,13 +38,9 @@ final class RunRecords {
         static Map<String, Part> of(LoadedMapping mapping, Map<String, RunLines> own, Map<String, RunLines> rest) {
             Map<String, RunLines> logs = new LinkedHashMap<>(own);
             rest.forEach(logs::putIfAbsent);
-            boolean reordered = mapping.keys().unordered || logs.size() > 1;
-            RunStart start = reordered && logs.values().stream().anyMatch(lines -> !lines.stepsWithoutId.isEmpty())
-                    ? new RunStart(mapping, own) : null;
             Map<String, Part> parts = new LinkedHashMap<>();
             logs.forEach((file, lines) -> {
-                List<RunLines.Line> steps = start == null ? lines.stepsWithoutId
-                        : lines.stepsWithoutId.stream().filter(step -> !start.isAfter(file, step)).toList();
+                List<RunLines.Line> steps = lines.stepsWithoutId.apply(own);
                 parts.put(file, new Part(() -> lines.records(steps), lines.lastOfNodes.values().stream().map(RunLines.Line::json).toList(),
                         lines.otherEnds));
             });
@@ -55,6 +52,10 @@ final class RunRecords {
     @Nullable SkipWatch unowned;
     /** The names in the mapping, if they are known from other runs. */
     @Nullable List<MappedName> names;
+    /** Whether no line shows that it began within the logs. */
+    boolean mayBeEarlier;
+    /** A warning on the runs that were left out; null unless this one reports them. */
+    @Nullable String leftOut;
 
     private final LoadedMapping mapping;
     private final Map<String, Part> parts;
@@ -69,19 +70,13 @@ final class RunRecords {
 
     /** Returns the run of a stream that must have only one, and closes the stream. */
     static RunRecords only(LoadedMapping mapping, InputStream in, String file) {
-        List<RunLines> runs = new ArrayList<>();
-        try (Records records = LogRecords.of(in, file, mapping.keys().syntax)) {
-            new RunSplitter(mapping, file, true, runs::add).split(records);
-        }
-        SkipWatch unowned = newWatch(mapping, file);
-        runs.removeIf(lines -> isNoRun(mapping, Map.of(file, lines), unowned));
+        List<RunRecords> runs = new ArrayList<>();
+        new RunFinder(mapping, Map.of(file, () -> in), false, (name, run) -> runs.add(run)).run();
         if (runs.size() > 1) {
             throw new TraceFormatException(file, 1, 0, runs.size() + " runs", "one run",
                     "Validate the file with synod replay, or write one file per run");
         }
-        RunRecords only = new RunRecords(mapping, Part.of(mapping, Map.of(file, runs.get(0)), Map.of()), pointer -> false);
-        only.unowned = unowned;
-        return only;
+        return runs.get(0);
     }
 
     static SkipWatch newWatch(LoadedMapping mapping, String file) {
@@ -136,17 +131,25 @@ final class RunRecords {
 
     /** Returns the header of a log, given the values of constants besides those in the mapping and the lines. */
     TraceHeader header(String file, Map<String, Value> constants) {
-        if (!mapping.keys().hasLoggedValues()) {
+        RunKeys runs = mapping.keys().runs;
+        if (mayBeEarlier && runs != null && runs.earlier() == RunKeys.Earlier.CHECK) {
+            return mapping.headerOfEarlierRun(constants(file, constants));
+        } else if (!mapping.keys().hasLoggedValues()) {
             return mapping.fixedHeader(constants);
         }
-        Map<String, Value> all = new LinkedHashMap<>(values().constants(file));
-        all.putAll(mapping.constants(constants));
-        return mapping.header(all, values().initial(file));
+        return mapping.header(constants(file, constants), values().initial(file));
     }
 
-    /** Returns warnings on the values that the lines give. */
+    private Map<String, Value> constants(String file, Map<String, Value> constants) {
+        Map<String, Value> all = new LinkedHashMap<>(values().constants(file));
+        all.putAll(mapping.constants(constants));
+        return all;
+    }
+
+    /** Returns warnings on the values that the lines give, and on the runs that were left out. */
     List<String> notes() {
-        return mapping.keys().hasLoggedValues() ? values().notes() : List.of();
+        List<String> ofValues = mapping.keys().hasLoggedValues() ? values().notes() : List.of();
+        return leftOut == null ? ofValues : Stream.concat(ofValues.stream(), Stream.of(leftOut)).toList();
     }
 
     /** Tells the record of a log what is known of its whole run. */
@@ -158,7 +161,9 @@ final class RunRecords {
     RunRecords with(Function<String, Records> records) {
         Map<String, Part> others = new LinkedHashMap<>();
         parts.forEach((file, part) -> others.put(file, new Part(() -> records.apply(file), part.otherClocks(), part.otherEnds())));
-        return new RunRecords(mapping, others, inOtherRuns);
+        RunRecords edited = new RunRecords(mapping, others, inOtherRuns);
+        edited.mayBeEarlier = mayBeEarlier;
+        return edited;
     }
 
     private LoggedValues values() {

@@ -46,6 +46,7 @@ final class RunSplitter {
         this.file = file;
         this.eager = eager;
         this.found = found;
+        section.mayBeEarlier = keys.hasBeginning() || !keys.by().isEmpty();
     }
 
     /** Reads all records, and reports at least one run. */
@@ -105,6 +106,7 @@ final class RunSplitter {
                 section.own.clear();
             }
             begun = true;
+            section.mayBeEarlier = false;
         }
         if (json instanceof Delimiter) {
             section.name = json.asText();
@@ -177,6 +179,7 @@ final class RunSplitter {
         ObjectSplitter splitter = objects;
         if (splitter == null) {
             splitter = new ObjectSplitter(mapping, keys, file, dictionary, eager && !mapping.keys().unordered);
+            splitter.mayBeEarlier = lines.mayBeEarlier;
             // The first section takes all of the preamble, so that none of it is lost.
             preamble.forEach(number == 1 ? splitter::add : splitter::addIfPresent);
             objects = splitter;

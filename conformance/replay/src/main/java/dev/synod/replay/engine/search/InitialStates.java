@@ -45,7 +45,9 @@ public final class InitialStates {
         given.stream().filter(g -> g.key() == null && !(g.value() instanceof Partial)).forEach(g -> whole[g.variable().index()] =
                 g.value());
         State known = new State(whole);
-        if (header.options().midRun() && header.source().containsKey("otherVariables")) {
+        if (header.options().midRun() && header.source().containsKey("beganEarlier")) {
+            return specification.reachable().stream().filter(state -> given.stream().allMatch(each -> each.agrees(state))).toList();
+        } else if (header.options().midRun() && header.source().containsKey("otherVariables")) {
             return specification.initial().stream().map(state -> changed(state, given)).distinct().toList();
         } else if (header.options().midRun()) {
             if (!known.isComplete()) {

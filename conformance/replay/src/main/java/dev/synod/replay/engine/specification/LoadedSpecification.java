@@ -85,6 +85,7 @@ public final class LoadedSpecification {
     private final Map<String, Variable> variables = new LinkedHashMap<>();
     private final Model model;
     private final ModelEvaluator steps;
+    private @Nullable ReachableStates reachable;
     private final List<Plan> plans;
     private final Plan stuttering;
     private final Map<List<Object>, Optional<CompiledAction>> bound = new HashMap<>();
@@ -338,6 +339,14 @@ public final class LoadedSpecification {
     /** Returns the bounds that the model sets. */
     public SpecBounds bounds() {
         return source.bounds();
+    }
+
+    /** Returns all reachable states, or throws a {@code LimitException} if they cannot be listed. */
+    public List<State> reachable() {
+        if (reachable == null) {
+            reachable = new ReachableStates(steps, initial());
+        }
+        return reachable.all();
     }
 
     /** Returns the names of the actions, in the order of the next-state relation. */

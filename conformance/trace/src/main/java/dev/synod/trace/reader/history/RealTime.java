@@ -36,6 +36,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class RealTime {
+    private static final Pattern OFFSET = Pattern.compile(" ?([+-]\\d\\d):?(\\d\\d)(?: UTC)?$");
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,30}(\\.\\d{1,30})?");
     private static final String REMEDY = "Sort the lines by their time, or remove the times if they are wrong";
 
@@ -149,7 +150,7 @@ final class RealTime {
         } else if (NUMBER.matcher(json.textValue()).matches()) {
             return Optional.of(new BigDecimal(json.textValue()));
         }
-        String text = json.textValue().replace(' ', 'T').replace(',', '.');
+        String text = OFFSET.matcher(json.textValue()).replaceFirst("$1:$2").replace(' ', 'T').replace(',', '.');
         try {
             TemporalAccessor parsed = DateTimeFormatter.ISO_DATE_TIME.parseBest(text.contains("T") ? text : "1970-01-01T" + text,
                     Instant::from, LocalDateTime::from);

@@ -3,6 +3,7 @@ package dev.synod.trace.reader.mapping;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.HeaderOptions;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
@@ -161,6 +162,15 @@ public final class LoadedMapping {
         }
         header = source.isEmpty() ? header : header.withSource(source);
         return keys.absentIsUnlogged ? header.asSampled() : header;
+    }
+
+    /** Returns the header of a run that began before the log, and may be in any reachable state. */
+    public TraceHeader headerOfEarlierRun(Map<String, Value> constants) {
+        TraceHeader header = header(constants, Map.of());
+        Map<String, Value> source = new LinkedHashMap<>(header.source());
+        source.put("beganEarlier", Value.of(true));
+        return header.withInitial(Map.of()).withSource(source)
+                .withOptions(new HeaderOptions(true, keys.options.othersOpen(), keys.options.skew()));
     }
 
     private List<String> named(LoggedAs loggedAs) {

@@ -112,7 +112,7 @@ public final class MappingKeys {
         text.object(root, "", "format", "log", "spec", "constants", "null", "self", "hidden", "node", "clock", "action",
                 "arguments", "variables", "initial", "absent", "before", "skip", "ignore", "end", "rules", "checks", "let", "others",
                 "start", "time", "order", "rotated", "pattern", "prefix", "text", "parse", "encoding", "runs", "setup", "multiline",
-                "$schema");
+                "records", "$schema");
         // Only editors use it.
         text.text(root, "", "$schema", "");
         if (!FORMAT.equals(text.text(root, "", "format", null))) {

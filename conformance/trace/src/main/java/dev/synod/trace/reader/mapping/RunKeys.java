@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.reader.syntax.Pointers;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
@@ -16,12 +17,17 @@ import org.jspecify.annotations.Nullable;
  * @param start a line that begins a run and is no step
  * @param first a line that is the first step of a run
  * @param last  a line that is the last step of a run
+ * @param earlier what to do with a run that began before the log
  * @param by    the fields whose values say to which run a line belongs
  */
 @NullMarked
-public record RunKeys(@Nullable Condition start, @Nullable Condition first, @Nullable Condition last, List<JsonPointer> by) {
+public record RunKeys(@Nullable Condition start, @Nullable Condition first, @Nullable Condition last, Earlier earlier,
+        List<JsonPointer> by) {
+    /** Whether a run without its first line is checked from the initial state, left out, or checked from any reachable state. */
+    public enum Earlier { NONE, SKIP, CHECK }
+
     /** Splits a file only at the lines that end a log. */
-    public static final RunKeys NONE = new RunKeys(null, null, null, List.of());
+    public static final RunKeys NONE = new RunKeys(null, null, null, Earlier.NONE, List.of());
 
     static RunKeys of(JsonNode root, MappingText text, RuleKeys rules) {
         JsonNode json = root.get("runs");
@@ -30,15 +36,26 @@ public record RunKeys(@Nullable Condition start, @Nullable Condition first, @Nul
         } else if (!json.isObject() || json.isEmpty()) {
             throw text.wrong("/runs", json, "\"end\" beside the key \"end\", or an object with start, first, last, delimiter or by");
         }
-        text.object(json, "/runs", "start", "first", "last", "delimiter", "by");
+        text.object(json, "/runs", "start", "first", "last", "delimiter", "by", "earlier");
+        Earlier earlier = Earlier.valueOf(text.oneOf(json, "/runs", "earlier", "none", "skip", "check").toUpperCase(Locale.ROOT));
+        if (earlier != Earlier.NONE && !json.has("first") && !json.has("start")) {
+            throw text.error("/runs/earlier", "\"earlier\" without \"first\" or \"start\"", "one of them", "Say which line begins a run");
+        } else if (earlier == Earlier.CHECK && root.path("start").asText().equals("mid-run")) {
+            throw text.error("/runs/earlier", "\"check\" beside \"start\":\"mid-run\"", "one way to find the first state", "Remove one");
+        }
         JsonNode by = json.path("by");
         boolean listed = by.isMissingNode() || by.isArray() && !by.isEmpty();
         return new RunKeys(condition(json, "start", rules), condition(json, "first", rules), condition(json, "last", rules),
-                listed ? text.each(by, "/runs/by", text::pointer) : List.of(text.pointer(by, "/runs/by")));
+                earlier, listed ? text.each(by, "/runs/by", text::pointer) : List.of(text.pointer(by, "/runs/by")));
     }
 
     private static @Nullable Condition condition(JsonNode json, String key, RuleKeys rules) {
         return json.has(key) ? rules.condition(json.get(key), "/runs/" + key) : null;
+    }
+
+    /** Returns whether the mapping says which line begins a run. */
+    public boolean hasBeginning() {
+        return start != null || first != null;
     }
 
     /** Returns whether a line begins a run. */

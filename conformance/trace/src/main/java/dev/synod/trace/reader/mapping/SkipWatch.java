@@ -245,6 +245,11 @@ public final class SkipWatch {
         others.nearNames.forEach(nearNames::putIfAbsent);
     }
 
+    /** Counts the lines of a run that began before the log. */
+    public void leftOut(long lines) {
+        kinds.merge("of runs that began before the log", lines, Long::sum);
+    }
+
     /** Adds names that the specification has for actions. */
     public void expect(Collection<String> names) {
         actions.addAll(names);

@@ -31,6 +31,7 @@ final class SyntaxKeys {
         allowedFor(root, text, "pattern", log, "regex", "shiviz");
         allowedFor(root, text, "prefix", log, "ndjson", "logfmt", "tla");
         allowedFor(root, text, "text", log, "ndjson", "logfmt", "tla", "regex", "shiviz");
+        allowedFor(root, text, "records", log, "ndjson", "edn");
         allowedFor(root, text, "multiline", log, "ndjson", "logfmt", "tla", "regex");
         if (root.path("runs").has("delimiter") && List.of("edn", "tlc-binary").contains(log)) {
             throw text.error("/runs/delimiter", "a delimiter for \"log\":\"" + log + '"', "none, since it has no lines of text",
@@ -55,7 +56,16 @@ final class SyntaxKeys {
         return new LogSyntax(log, pattern, prefix != null || text.flag(root, "", "prefix"), prefix,
                 text.oneOf(root, "", "text", "error", "skip").equals("skip"), encoding(root, text), embedded, text.used,
                 root.has("multiline") ? text.pattern(root, "", "multiline") : null,
-                root.path("runs").has("delimiter") ? text.pattern(root.get("runs"), "/runs", "delimiter") : null);
+                root.path("runs").has("delimiter") ? text.pattern(root.get("runs"), "/runs", "delimiter") : null,
+                root.has("records") ? records(root.get("records"), text) : null);
+    }
+
+    private static JsonPointer records(JsonNode json, MappingText text) {
+        String pointer = json.asText();
+        if (!pointer.endsWith("/*") || pointer.startsWith("/*")) {
+            throw text.wrong("/records", json, "a pointer from a key to all elements of an array, such as \"/events/*\"");
+        }
+        return text.unusedPointer(json, "/records");
     }
 
     private static void allowedFor(JsonNode root, MappingText text, String key, String log, String... logs) {

@@ -38,7 +38,8 @@ public record Timestamps(JsonPointer start, JsonPointer end, long nanos, @Nullab
     private static final long SECOND = 1_000_000_000L;
     private static final DateTimeFormatter USUAL = new DateTimeFormatterBuilder().parseCaseInsensitive()
             .appendPattern("[uuuu-MM-dd][uuuu/MM/dd]['T'][ ]HH:mm:ss").optionalStart()
-            .appendFraction(ChronoField.NANO_OF_SECOND, 1, 9, true).optionalEnd().appendPattern("[ ][XXX][XX][X]").toFormatter(Locale.ROOT);
+            .appendFraction(ChronoField.NANO_OF_SECOND, 1, 9, true).optionalEnd().appendPattern("[ ][XXX][XX][X][' UTC']")
+            .toFormatter(Locale.ROOT);
 
     /** What a skew without a common unit demands of the times. */
     enum Needs { NOTHING, INTEGERS, TEXT }

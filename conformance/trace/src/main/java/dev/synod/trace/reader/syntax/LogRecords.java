@@ -13,7 +13,8 @@ public final class LogRecords {
     private LogRecords() {}
 
     public static Records of(InputStream in, String name, LogSyntax syntax) {
-        Records records = unparsed(in, name, syntax);
+        Records lines = unparsed(in, name, syntax);
+        Records records = syntax.records() == null ? lines : new NestedRecords(lines, name, syntax.records(), syntax);
         return syntax.embedded().isEmpty() ? records : new Parsed(records, name, syntax);
     }
 

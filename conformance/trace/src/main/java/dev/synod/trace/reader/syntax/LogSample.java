@@ -112,7 +112,8 @@ public final class LogSample {
     private List<JsonNode> read(byte[] bytes, String name, String log, boolean prefixed, int most) {
         List<JsonNode> read = new ArrayList<>();
         try (Records records = LogRecords.of(new ByteArrayInputStream(bytes), name, new LogSyntax(log,
-                log.equals("regex") ? new NamedGroups(pattern) : null, prefixed, null, true, null, List.of(), Set.of(), null, null))) {
+                log.equals("regex") ? new NamedGroups(pattern) : null, prefixed, null, true, null, List.of(), Set.of(), null, null,
+                null))) {
             for (JsonNode record = records.next(); record != null && read.size() < most; record = records.next()) {
                 read.add(record);
                 lines.put(record, records.line());
@@ -129,7 +130,7 @@ public final class LogSample {
                 .map(key -> new LogSyntax.Embedded(Nodes.below(JsonPointer.empty(), key), "json", null)).toList();
         embedded.forEach(field -> (syntax.get("parse") instanceof ObjectNode parse ? parse : syntax.putObject("parse"))
                 .put(field.at().toString(), "json"));
-        LogSyntax parser = new LogSyntax("ndjson", null, false, null, false, null, embedded, Set.of(), null, null);
+        LogSyntax parser = new LogSyntax("ndjson", null, false, null, false, null, embedded, Set.of(), null, null, null);
         records.removeIf(record -> {
             try {
                 parser.parseEmbedded(record);

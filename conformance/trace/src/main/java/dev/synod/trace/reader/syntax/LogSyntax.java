@@ -29,12 +29,13 @@ import org.jspecify.annotations.Nullable;
  * @param embedded the fields whose strings are parsed in turn
  * @param multiline matches the first line of a record, if records span lines
  * @param delimiter matches a line between two runs
+ * @param records  where the records are in a batch; null if each line is one
  * @param read     the places of a record that the mapping uses
  */
 @NullMarked
 public record LogSyntax(String log, @Nullable NamedGroups pattern, boolean prefixed, @Nullable NamedGroups prefix, boolean skipText,
         @Nullable Charset encoding, List<Embedded> embedded, Set<JsonPointer> read, @Nullable NamedGroups multiline,
-        @Nullable NamedGroups delimiter) {
+        @Nullable NamedGroups delimiter, @Nullable JsonPointer records) {
 
     public static final LogSyntax JSON = of("ndjson");
 
@@ -43,17 +44,17 @@ public record LogSyntax(String log, @Nullable NamedGroups pattern, boolean prefi
 
     /** Returns a syntax with no options, for a reader that uses every field. */
     static LogSyntax of(String log) {
-        return new LogSyntax(log, null, false, null, false, null, List.of(), Set.of(JsonPointer.empty()), null, null);
+        return new LogSyntax(log, null, false, null, false, null, List.of(), Set.of(JsonPointer.empty()), null, null, null);
     }
 
     public boolean isJson() {
         return log.equals("ndjson");
     }
 
-    /** Returns whether the mapping uses this place, a part of it, or what holds it. */
+    /** Returns whether the mapping uses this place, a part of it, or what holds it. Of a batch it may use any. */
     boolean reads(JsonPointer place) {
         String at = place + "/";
-        return read.stream().map(pointer -> (pointer + "/").replaceFirst("/(\\*|\\w*\\[).*", "/"))
+        return records != null || read.stream().map(pointer -> (pointer + "/").replaceFirst("/(\\*|\\w*\\[).*", "/"))
                 .anyMatch(pointer -> pointer.startsWith(at) || at.startsWith(pointer));
     }
 
