@@ -159,7 +159,12 @@ class ServiceLogsTest {
         for (String offset : List.of("+0000", " +0100")) {
             Path history = write("history.json",
                     call.formatted(1, "Start", "10:00:00+0000") + call.formatted(2, "Finish", "10:30:00" + offset));
-            CommandRun.of(List.of("linearize", history, "--spec", module)).ending(offset.equals("+0000") ? 0 : 1);
+            CommandRun run = CommandRun.of(List.of("linearize", history, "--spec", module));
+            if (offset.equals("+0000")) {
+                run.ending(0);
+            } else {
+                assertThat(run.ending(2)).contains("ends before an earlier call starts");
+            }
         }
     }
 

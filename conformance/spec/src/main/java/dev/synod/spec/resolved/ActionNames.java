@@ -1,7 +1,5 @@
 package dev.synod.spec.resolved;
 
-import dev.synod.spec.resolved.NextRelation.Call;
-import dev.synod.spec.resolved.NextRelation.Disjunct;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,23 +15,16 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class ActionNames {
-    /** For the definitions on each path, outermost first, the call that names it. */
-    private final Map<List<String>, Call> actions = new HashMap<>();
+    private final Set<List<String>> paths;
     /** For each definition, the different ways in which the paths go on from it. */
     private final Map<String, Set<List<String>>> alternatives = new HashMap<>();
     /** For each definition, those that come before it on all of its paths. */
     private final Map<String, Set<String>> dominators = new HashMap<>();
 
-    /** Takes all disjuncts of a relation. */
-    ActionNames(List<Disjunct> disjuncts) {
-        disjuncts.forEach(disjunct -> note(definitions(disjunct)));
-        for (Disjunct disjunct : disjuncts) {
-            List<Call> calls = calls(disjunct);
-            if (!calls.isEmpty()) {
-                actions.put(definitions(disjunct),
-                        calls.stream().filter(call -> !isGroup(call.operator().name())).findFirst().orElse(calls.get(calls.size() - 1)));
-            }
-        }
+    /** Takes the names of the definitions on the path to each disjunct, outermost first. */
+    ActionNames(List<List<String>> paths) {
+        this.paths = Set.copyOf(paths);
+        paths.forEach(this::note);
     }
 
     private void note(List<String> path) {
@@ -50,18 +41,9 @@ final class ActionNames {
                 && dominators.values().stream().anyMatch(before -> before.contains(definition));
     }
 
-    /** Returns a disjunct with its action's name. One that was divided further, down to a nested action, keeps the name of that. */
-    Disjunct named(Disjunct disjunct) {
-        Call action = actions.get(definitions(disjunct));
-        return action == null ? disjunct
-                : new Disjunct(disjunct.index(), action.name(), disjunct.names(), disjunct.path(), disjunct.body(), disjunct.inner());
-    }
-
-    private static List<Call> calls(Disjunct disjunct) {
-        return disjunct.path().stream().filter(Call.class::isInstance).map(Call.class::cast).toList();
-    }
-
-    private static List<String> definitions(Disjunct disjunct) {
-        return calls(disjunct).stream().map(call -> call.operator().name()).toList();
+    /** Returns the index of the action on a path. One that goes on to a nested action has the name of that. */
+    int action(List<String> path) {
+        int last = path.size() - 1;
+        return paths.contains(path) ? (int) path.stream().limit(last).takeWhile(this::isGroup).count() : last;
     }
 }

@@ -164,7 +164,22 @@ public final class NextRelation {
         List<Disjunct> all = new NextRelation(rootName, null, Set.of(), null).divided(next);
         List<Disjunct> wanted = action == null && identifiers.isEmpty() ? all
                 : new NextRelation(rootName, action, identifiers, null).divided(next);
-        return wanted.stream().map(new ActionNames(all)::named).toList();
+        ActionNames names = new ActionNames(all.stream().map(NextRelation::definitions).toList());
+        return wanted.stream().map(disjunct -> named(disjunct, names)).toList();
+    }
+
+    private static Disjunct named(Disjunct disjunct, ActionNames names) {
+        List<Call> calls = entered(disjunct);
+        return calls.isEmpty() ? disjunct : new Disjunct(disjunct.index(), calls.get(names.action(definitions(disjunct))).name(),
+                disjunct.names(), disjunct.path(), disjunct.body(), disjunct.inner());
+    }
+
+    private static List<Call> entered(Disjunct disjunct) {
+        return disjunct.path().stream().filter(Call.class::isInstance).map(Call.class::cast).toList();
+    }
+
+    private static List<String> definitions(Disjunct disjunct) {
+        return entered(disjunct).stream().map(call -> call.operator().name()).toList();
     }
 
     /**

@@ -103,7 +103,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
                 throw mapping.error(mapping.keys().hasRuns() ? "/runs" : "", "runs, or values that the lines give", "neither in a log "
                         + "that is still being written", "Replay the file when it is written");
             }
-            return of(RunRecords.only(mapping, in, trace), trace, constants, part);
+            return of(RunFinder.only(mapping, in, trace), trace, constants, part);
         }
         Map<String, Value> all = mapping.constants(constants);
         if (mapping.keys().states) {

@@ -13,6 +13,7 @@ import dev.synod.trace.reader.syntax.LogRecords;
 import dev.synod.trace.reader.syntax.Pointers;
 import dev.synod.trace.reader.syntax.Records;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -52,6 +53,17 @@ final class RunFinder {
         this.found = found;
         names = List.copyOf(new MappingNames(mapping.keys()).names());
         unowned = RunRecords.newWatch(mapping, "");
+    }
+
+    /** Returns the run of a stream that must have only one, and closes the stream. */
+    static RunRecords only(LoadedMapping mapping, InputStream in, String file) {
+        List<RunRecords> runs = new ArrayList<>();
+        new RunFinder(mapping, Map.of(file, () -> in), false, (name, run) -> runs.add(run)).run();
+        if (runs.size() > 1) {
+            throw new TraceFormatException(file, 1, 0, runs.size() + " runs", "one run",
+                    "Validate the file with synod replay, or write one file per run");
+        }
+        return runs.get(0);
     }
 
     /** Reports at least one run, or throws a {@link TraceFormatException}. */

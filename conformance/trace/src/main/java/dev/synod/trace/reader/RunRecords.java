@@ -16,8 +16,6 @@ import dev.synod.trace.reader.mapping.SetupLines;
 import dev.synod.trace.reader.mapping.SkipWatch;
 import dev.synod.trace.reader.syntax.Pointers;
 import dev.synod.trace.reader.syntax.Records;
-import java.io.InputStream;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,17 +64,6 @@ final class RunRecords {
         this.inOtherRuns = inOtherRuns;
         this.mapping = mapping;
         this.parts = parts;
-    }
-
-    /** Returns the run of a stream that must have only one, and closes the stream. */
-    static RunRecords only(LoadedMapping mapping, InputStream in, String file) {
-        List<RunRecords> runs = new ArrayList<>();
-        new RunFinder(mapping, Map.of(file, () -> in), false, (name, run) -> runs.add(run)).run();
-        if (runs.size() > 1) {
-            throw new TraceFormatException(file, 1, 0, runs.size() + " runs", "one run",
-                    "Validate the file with synod replay, or write one file per run");
-        }
-        return runs.get(0);
     }
 
     static SkipWatch newWatch(LoadedMapping mapping, String file) {
