@@ -63,7 +63,7 @@ class GeneratedLivenessTest {
             new Bug("only the first initial state counts", "Product", "state < graph.initial()", "state < 1"),
             new Bug("an eventuality may wait for ever", "Automaton", "branch.postponed() | bit", "branch.postponed()"),
             new Bug("always is forgotten", "Automaton", "branch.next().add(modal);", ""),
-            new Bug("a component is not divided again", "FairCycles", "smaller.forEach(open::addFirst);", ""),
+            new Bug("a component is not divided again", "FairCycles", "components.divide(component);", ""),
             new Bug("the cycle misses its fair steps", "FairCycles", "needed.add(condition.recur());", ""),
             new Bug("a removed edge still counts", "Components", " && !removed.get(edge);", " && (!removed.get(edge) || edge % 2 == 0);"),
             new Bug("two stable disjuncts are one", "Goal", "stay == null && disjunct.limit(false)", "disjunct.limit(false)"),

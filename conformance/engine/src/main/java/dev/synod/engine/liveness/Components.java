@@ -1,10 +1,7 @@
 package dev.synod.engine.liveness;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds strongly connected components of a product without some of its edges (Tarjan, 1972), without recursion. */
@@ -15,91 +12,119 @@ final class Components {
     private final Product product;
     private final BitSet removed = new BitSet();
     /** The set that each node was last selected for. */
-    private final int[] selection;
+    private final Ints selection;
     private int selected;
-    private final int[] index;
-    private final int[] low;
-    private final int[] nextEdge;
+    private final Ints index;
+    /** Once a component is complete, this links each of its nodes to the next. Most components have one node, and need no object. */
+    private final Ints low;
+    private final Ints nextEdge;
+    private final Ints path;
+    private final Ints open;
+    /** The least node of each component that has a cycle. */
+    private final BitSet firsts = new BitSet();
 
     Components(Product product) {
         this.product = product;
-        selection = new int[product.size()];
-        index = new int[product.size()];
-        low = new int[product.size()];
-        nextEdge = new int[product.size()];
-    }
-
-    /** Restricts the graph to some nodes. */
-    void select(int[] nodes) {
-        selected++;
-        for (int node : nodes) {
-            selection[node] = selected;
+        selection = new Ints(product.pages(), product.size());
+        index = new Ints(product.pages(), product.size());
+        low = new Ints(product.pages(), product.size());
+        nextEdge = new Ints(product.pages(), product.size());
+        path = new Ints(product.pages());
+        open = new Ints(product.pages());
+        for (int node = 0; node < product.size(); node++) {
+            search(node);
         }
     }
 
     /** Returns whether an edge of a selected node leads to one, and was not removed. */
     boolean isInside(int edge) {
-        return selection[product.target(edge)] == selected && !removed.get(edge);
+        return selection.get(product.target(edge)) == selected && !removed.get(edge);
     }
 
     void remove(int edge) {
         removed.set(edge);
     }
 
-    /** Returns the components among some nodes that have a cycle. Each is sorted, and they are sorted by their first nodes. */
-    List<int[]> of(int[] nodes) {
-        select(nodes);
+    /** Divides the selected nodes into components again. */
+    void divide(int[] nodes) {
         for (int node : nodes) {
-            index[node] = 0;
+            index.set(node, 0);
         }
-        List<int[]> found = new ArrayList<>();
-        Ints path = new Ints();
-        Ints open = new Ints();
-        for (int root : nodes) {
-            if (index[root] == 0) {
-                enter(root, path, open);
-            }
-            while (path.size() > 0) {
-                int node = path.get(path.size() - 1);
-                if (nextEdge[node] == product.firstEdge(node + 1)) {
-                    leave(path, open, found);
-                } else if (isInside(nextEdge[node]++)) {
-                    int target = product.target(nextEdge[node] - 1);
-                    if (index[target] == 0) {
-                        enter(target, path, open);
-                    } else {
-                        low[node] = Math.min(low[node], index[target]);
-                    }
+        for (int node : nodes) {
+            search(node);
+        }
+    }
+
+    /** Returns the first node from some node on that begins a component with a cycle; -1 if there is none. */
+    int next(int from) {
+        return firsts.nextSetBit(from);
+    }
+
+    /** Returns the sorted nodes of the component that a node begins, selects them, and forgets the component. */
+    int[] take(int first) {
+        firsts.clear(first);
+        selected++;
+        for (int node = first; node >= 0; node = low.get(node)) {
+            open.add(node);
+            selection.set(node, selected);
+        }
+        return open.removeFrom(0);
+    }
+
+    private void search(int root) {
+        if (index.get(root) == 0) {
+            enter(root);
+        }
+        while (path.size() > 0) {
+            int node = path.get(path.size() - 1);
+            int edge = nextEdge.get(node);
+            int end = product.firstEdge(node + 1);
+            int lowest = low.get(node);
+            int unvisited = -1;
+            for (; edge < end && unvisited < 0; edge++) {
+                int height = isInside(edge) ? index.get(product.target(edge)) : DONE;
+                if (height == 0) {
+                    unvisited = product.target(edge);
+                } else {
+                    lowest = Math.min(lowest, height);
                 }
             }
+            nextEdge.set(node, edge);
+            low.set(node, lowest);
+            if (unvisited < 0) {
+                leave();
+            } else {
+                enter(unvisited);
+            }
         }
-        found.sort(Comparator.comparingInt(component -> component[0]));
-        return found;
     }
 
     /** A node's index is its height on the stack of open nodes, from 1. */
-    private void enter(int node, Ints path, Ints open) {
+    private void enter(int node) {
         path.add(node);
         open.add(node);
-        index[node] = open.size();
-        low[node] = open.size();
-        nextEdge[node] = product.firstEdge(node);
+        index.set(node, open.size());
+        low.set(node, open.size());
+        nextEdge.set(node, product.firstEdge(node));
     }
 
-    private void leave(Ints path, Ints open, List<int[]> found) {
+    private void leave() {
         int node = path.removeLast();
-        if (low[node] < index[node]) {
+        if (low.get(node) < index.get(node)) {
             int parent = path.get(path.size() - 1);
-            low[parent] = Math.min(low[parent], low[node]);
+            low.set(parent, Math.min(low.get(parent), low.get(node)));
             return;
         }
-        int[] component = open.removeFrom(index[node] - 1);
+        int[] component = open.removeFrom(index.get(node) - 1);
         for (int member : component) {
-            index[member] = DONE;
+            index.set(member, DONE);
         }
         if (component.length > 1 || hasLoop(node)) {
             Arrays.sort(component);
-            found.add(component);
+            firsts.set(component[0]);
+            for (int i = 0; i < component.length; i++) {
+                low.set(component[i], i + 1 < component.length ? component[i + 1] : -1);
+            }
         }
     }
 

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -46,19 +45,15 @@ final class FairCycles {
 
     /** Returns the nodes of such a cycle, starting with the one that is closest to an initial node; empty if there is none. */
     List<Integer> find() {
-        Deque<int[]> open = new ArrayDeque<>(components.of(IntStream.range(0, product.size()).toArray()));
-        while (!open.isEmpty()) {
+        for (int first = components.next(0); first >= 0; first = components.next(first)) {
             checkpoint.run();
-            int[] component = open.removeFirst();
-            components.select(component);
+            int[] component = components.take(first);
             List<EdgeTest> needed = new ArrayList<>();
             Condition unmet = firstUnmet(component, needed);
             if (unmet == null) {
                 return cycle(component[0], needed);
             } else if (unmet.stay() != null) {
-                List<int[]> smaller = components.of(component);
-                Collections.reverse(smaller);
-                smaller.forEach(open::addFirst);
+                components.divide(component);
             }
         }
         return List.of();

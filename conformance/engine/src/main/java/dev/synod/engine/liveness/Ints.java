@@ -1,31 +1,72 @@
 package dev.synod.engine.liveness;
 
+import java.nio.IntBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 
-/** A list of ints that grows. */
+/** A list of ints that grows. Its first page is its own and starts small. */
 @NullMarked
 final class Ints {
-    private int[] items = new int[16];
+    private static final int[] IN_FILE = {};
+    private static final int MASK = IntPages.SIZE - 1;
+
+    private final IntPages source;
+    /** The array of each page. It is empty for a page in the file, which is read through its buffer. */
+    private int[][] arrays = {new int[16]};
+    private IntBuffer[] buffers = new IntBuffer[1];
+    private int capacity = 16;
     private int size;
 
-    void add(int item) {
-        if (size == items.length) {
-            items = Arrays.copyOf(items, Math.addExact(size, size / 2));
-        }
-        items[size++] = item;
+    Ints(IntPages source) {
+        this.source = source;
     }
 
-    void addAll(Ints others) {
-        if (size + others.size > items.length) {
-            items = Arrays.copyOf(items, Math.addExact(size + others.size, size / 2));
+    /** Creates a list of so many zeros. */
+    Ints(IntPages source, int zeros) {
+        this(source);
+        while (capacity < zeros) {
+            grow();
         }
-        System.arraycopy(others.items, 0, items, size, others.size);
-        size += others.size;
+        size = zeros;
+    }
+
+    private void grow() {
+        if (capacity < IntPages.SIZE) {
+            capacity *= 2;
+            arrays[0] = Arrays.copyOf(arrays[0], capacity);
+            return;
+        }
+        int page = capacity >>> IntPages.BITS;
+        capacity = Math.addExact(capacity, IntPages.SIZE);
+        if (page == arrays.length) {
+            arrays = Arrays.copyOf(arrays, 2 * page);
+            buffers = Arrays.copyOf(buffers, 2 * page);
+        }
+        buffers[page] = source.take();
+        arrays[page] = buffers[page].hasArray() ? buffers[page].array() : IN_FILE;
+    }
+
+    void add(int item) {
+        if (size == capacity) {
+            grow();
+        }
+        set(size++, item);
     }
 
     int get(int index) {
-        return items[index];
+        int[] array = arrays[index >>> IntPages.BITS];
+        int at = index & MASK;
+        return at < array.length ? array[at] : buffers[index >>> IntPages.BITS].get(at);
+    }
+
+    void set(int index, int item) {
+        int[] array = arrays[index >>> IntPages.BITS];
+        int at = index & MASK;
+        if (at < array.length) {
+            array[at] = item;
+        } else {
+            buffers[index >>> IntPages.BITS].put(at, item);
+        }
     }
 
     int size() {
@@ -33,12 +74,15 @@ final class Ints {
     }
 
     int removeLast() {
-        return items[--size];
+        return get(--size);
     }
 
     /** Removes the items from an index on, and returns them. */
     int[] removeFrom(int index) {
-        int[] removed = Arrays.copyOfRange(items, index, size);
+        int[] removed = new int[size - index];
+        for (int i = 0; i < removed.length; i++) {
+            removed[i] = get(index + i);
+        }
         size = index;
         return removed;
     }

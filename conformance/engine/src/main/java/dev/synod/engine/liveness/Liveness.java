@@ -49,14 +49,16 @@ public final class Liveness {
      */
     public Optional<Lasso> violation(StateGraph graph, Runnable checkpoint) {
         Truths truths = new Truths(graph, atoms);
-        for (Map.Entry<String, Goal> goal : goals) {
-            Product product = new Product(graph, new Automaton(goal.getValue().rest()), truths, checkpoint);
-            List<Integer> cycle = new FairCycles(product, goal.getValue().pairs(), truths, checkpoint).find();
-            if (!cycle.isEmpty()) {
-                return Optional.of(lasso(goal.getKey(), graph, product, cycle));
-            }
-        }
-        return Optional.empty();
+        return goals.stream().flatMap(goal -> find(goal.getKey(), goal.getValue(), graph, truths, checkpoint).stream()).findFirst();
+    }
+
+    private static Optional<Lasso> find(String property, Goal goal, StateGraph graph, Truths truths, Runnable checkpoint) {
+        int pagesOfGraph = graph.pages().used();
+        Product product = new Product(graph, new Automaton(goal.rest()), truths, checkpoint);
+        List<Integer> cycle = new FairCycles(product, goal.pairs(), truths, checkpoint).find();
+        Optional<Lasso> lasso = cycle.isEmpty() ? Optional.empty() : Optional.of(lasso(property, graph, product, cycle));
+        graph.pages().releaseTo(pagesOfGraph);
+        return lasso;
     }
 
     /** Returns whether no behaviour is fair, so that every property holds. */
@@ -65,8 +67,7 @@ public final class Liveness {
             return false;
         }
         Truths truths = new Truths(graph, atoms);
-        return Goal.of(fairness, Ltl.Junction.FALSE).stream().allMatch(goal -> new FairCycles(
-                new Product(graph, new Automaton(goal.rest()), truths, checkpoint), goal.pairs(), truths, checkpoint).find().isEmpty());
+        return Goal.of(fairness, Ltl.Junction.FALSE).stream().allMatch(goal -> find("", goal, graph, truths, checkpoint).isEmpty());
     }
 
     /** Leaves out the stuttering steps, which no formula of TLA+ can see. */

@@ -9,20 +9,28 @@ import org.jspecify.annotations.NullMarked;
 /** The reachable pairs of a graph's and an automaton's states, numbered in breadth-first order. */
 @NullMarked
 final class Product {
-    private final Ints states = new Ints();
-    private final Ints automatonStates = new Ints();
-    private final Ints parents = new Ints();
-    private final Ints firstEdge = new Ints();
-    private final Ints targets = new Ints();
-    private final Ints steps = new Ints();
+    private final Ints states;
+    private final Ints automatonStates;
+    private final Ints parents;
+    private final Ints firstEdge;
+    private final Ints targets;
+    private final Ints steps;
     /** For each eventuality, the edges that postpone it. */
     private final List<BitSet> postponing;
     /** For each state of the automaton and each of the graph, the number of the pair plus one. */
-    private final List<int[]> numbers = new ArrayList<>();
+    private final List<Ints> numbers = new ArrayList<>();
     private final int width;
+    private final IntPages pages;
 
     Product(StateGraph graph, Automaton automaton, Truths truths, Runnable checkpoint) {
         width = graph.size();
+        pages = graph.pages();
+        states = new Ints(pages);
+        automatonStates = new Ints(pages);
+        parents = new Ints(pages);
+        firstEdge = new Ints(pages);
+        targets = new Ints(pages);
+        steps = new Ints(pages);
         postponing = Stream.generate(BitSet::new).limit(automaton.eventualities()).toList();
         for (int state = 0; state < graph.initial(); state++) {
             number(state, 0, -1);
@@ -61,16 +69,20 @@ final class Product {
 
     private int number(int state, int automatonState, int parent) {
         while (numbers.size() <= automatonState) {
-            numbers.add(new int[width]);
+            numbers.add(new Ints(pages, width));
         }
-        int[] own = numbers.get(automatonState);
-        if (own[state] == 0) {
+        Ints own = numbers.get(automatonState);
+        if (own.get(state) == 0) {
             states.add(state);
             automatonStates.add(automatonState);
             parents.add(parent);
-            own[state] = size();
+            own.set(state, size());
         }
-        return own[state] - 1;
+        return own.get(state) - 1;
+    }
+
+    IntPages pages() {
+        return pages;
     }
 
     int size() {

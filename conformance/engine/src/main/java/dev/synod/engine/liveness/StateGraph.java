@@ -8,10 +8,11 @@ import org.jspecify.annotations.NullMarked;
 public final class StateGraph {
     private final States stored;
     /** The number that each state has in the store. */
-    private final Ints numbers = new Ints();
+    private final Ints numbers;
     private final int initial;
-    private final Ints firstEdge = new Ints();
-    private final Ints targets = new Ints();
+    private final Ints firstEdge;
+    private final Ints targets;
+    private final IntPages pages;
 
     /** The store of the states, which knows them by its own numbers. Atoms are those of {@code Liveness}, by index. */
     public interface States {
@@ -31,7 +32,22 @@ public final class StateGraph {
     /** The expanded states of a store, each with its successors. */
     public static final class Steps {
         /** The complement of a state's number, followed by the numbers of its successors. */
-        private Ints entries = new Ints();
+        private final Ints entries;
+
+        /** Creates a list in the heap. */
+        public Steps() {
+            this(IntPages.inHeap());
+        }
+
+        /** Creates a list that may move to disk. */
+        public Steps(IntPages pages) {
+            entries = new Ints(pages);
+        }
+
+        /** Returns whether there are enough steps to be moved. */
+        public boolean isLarge() {
+            return entries.size() > IntPages.SIZE / 2;
+        }
 
         /** Starts the next state. */
         public void addState(int state) {
@@ -43,10 +59,15 @@ public final class StateGraph {
             entries.add(state);
         }
 
-        /** Appends these steps to others, and forgets them. */
+        /** Appends these steps to others, and forgets them. Several threads may append to one list. */
         public void moveTo(Steps others) {
-            others.entries.addAll(entries);
-            entries = new Ints();
+            others.append(entries.removeFrom(0));
+        }
+
+        private synchronized void append(int[] more) {
+            for (int entry : more) {
+                entries.add(entry);
+            }
         }
     }
 
@@ -54,20 +75,25 @@ public final class StateGraph {
      * Numbers the expanded states in their order. A step to another state is left out.
      *
      * @param initial how many of the first are the initial states
+     * @param pages   the memory of the graph and of its analysis
      */
-    public StateGraph(Steps steps, int initial, States stored) {
+    public StateGraph(Steps steps, int initial, IntPages pages, States stored) {
         this.initial = initial;
         this.stored = stored;
-        int[] positions = number(steps.entries);
-        int[] lastSource = new int[numbers.size()];
+        this.pages = pages;
+        numbers = new Ints(pages);
+        firstEdge = new Ints(pages);
+        targets = new Ints(pages);
+        Ints positions = number(steps.entries);
+        Ints lastSource = new Ints(pages, numbers.size());
         for (int i = 0; i < steps.entries.size(); i++) {
             int entry = steps.entries.get(i);
             if (entry < 0) {
                 firstEdge.add(targets.size());
             }
-            int to = positions[entry < 0 ? ~entry : entry] - 1;
-            if (to >= 0 && lastSource[to] != firstEdge.size()) {
-                lastSource[to] = firstEdge.size();
+            int to = positions.get(entry < 0 ? ~entry : entry) - 1;
+            if (to >= 0 && lastSource.get(to) != firstEdge.size()) {
+                lastSource.set(to, firstEdge.size());
                 targets.add(to);
             }
         }
@@ -75,15 +101,19 @@ public final class StateGraph {
     }
 
     /** Returns for each state of the store its number here plus one. */
-    private int[] number(Ints entries) {
-        int[] positions = new int[stored.end()];
+    private Ints number(Ints entries) {
+        Ints positions = new Ints(pages, stored.end());
         for (int i = 0; i < entries.size(); i++) {
             if (entries.get(i) < 0) {
                 numbers.add(~entries.get(i));
-                positions[~entries.get(i)] = numbers.size();
+                positions.set(~entries.get(i), numbers.size());
             }
         }
         return positions;
+    }
+
+    IntPages pages() {
+        return pages;
     }
 
     int size() {

@@ -111,7 +111,8 @@ public final class ModelSearch {
             boolean complete = store.next.batches() == 0;
             if (liveness != null && (complete || search.expanded.sum() >= livenessAt && store.next.batches() >= batches)) {
                 livenessAt = LIVENESS_GROWTH * search.expanded.sum();
-                StateGraph known = new StateGraph(store.graph, initial,
+                store.analysis.releaseTo(0);
+                StateGraph known = new StateGraph(store.graph, initial, store.analysis,
                         new StoredGraph(Objects.requireNonNull(store.seen.exact), workers.get(0).space, liveness.atoms()));
                 Optional<Liveness.Lasso> lasso = liveness.violation(known, search::throwIfStopped);
                 if (lasso.isPresent()) {

@@ -21,6 +21,7 @@ final class SearchState {
     final Model model;
     final SearchOptions options;
     final Anomalies anomalies = new Anomalies();
+    final HeapReserve reserve = new HeapReserve();
     final LongAdder generated = new LongAdder();
     final LongAdder distinct = new LongAdder();
     final LongAdder expanded = new LongAdder();

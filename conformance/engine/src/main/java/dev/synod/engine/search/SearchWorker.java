@@ -252,6 +252,9 @@ final class SearchWorker implements Successors {
         advanceTo(parent);
         parent = -1;
         settledParent = -1;
+        if (graph.isLarge()) {
+            graph.moveTo(store.graph);
+        }
     }
 
     private void advanceTo(int index) {

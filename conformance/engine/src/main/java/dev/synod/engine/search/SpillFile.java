@@ -51,6 +51,20 @@ final class SpillFile implements AutoCloseable {
         return block;
     }
 
+    /** Returns a new part of the file as memory. It is written first, so that a full disk is noticed here and not at a later access. */
+    synchronized ByteBuffer map(int length) {
+        long start = size;
+        ByteBuffer zeros = ByteBuffer.allocate(Math.min(length, 1 << 18));
+        while (size < start + length) {
+            write(zeros.clear());
+        }
+        try {
+            return Objects.requireNonNull(channel).map(FileChannel.MapMode.READ_WRITE, start, length);
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
     synchronized ByteBuffer read(Block block) {
         ByteBuffer bytes = ByteBuffer.allocate(block.length());
         try {

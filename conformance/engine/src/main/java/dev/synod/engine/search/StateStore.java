@@ -3,6 +3,7 @@ package dev.synod.engine.search;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.TemporalFormula;
+import dev.synod.engine.liveness.IntPages;
 import dev.synod.engine.liveness.StateGraph;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.Plan;
@@ -25,6 +26,9 @@ final class StateStore implements AutoCloseable {
     /** The fingerprints may take this share of the memory, and each of the two levels that exist at a time that share. */
     private static final double FOR_FINGERPRINTS = 0.62;
     private static final double FOR_A_LEVEL = 0.04;
+    /** The shares of the graph's steps and of their analysis. The rest of both is on disk. */
+    private static final double FOR_STEPS = 0.03;
+    private static final double FOR_ANALYSIS = 0.15;
     /** A generated state costs about this part of a distinct one, unless every step is checked. */
     private static final int GENERATED_PER_STATE = 5;
     /** A model of which less than this part is on the queue may be nearly finished, and must be so many times as large. */
@@ -38,7 +42,9 @@ final class StateStore implements AutoCloseable {
     final List<Plan> plans;
     final long[][] coverage;
     final boolean keepsGraph;
-    final StateGraph.Steps graph = new StateGraph.Steps();
+    final StateGraph.Steps graph;
+    /** The memory in which the graph is analyzed. */
+    final IntPages analysis;
     SeenStates seen;
     PathLog paths;
     LevelQueue current;
@@ -47,6 +53,7 @@ final class StateStore implements AutoCloseable {
 
     private final SearchState search;
     private final Budgets budgets;
+    private final SpillFile graphFile;
     private final boolean canPack;
     private final int stepsPerState;
     private final ValueBytes unpacked = new ValueBytes();
@@ -61,6 +68,9 @@ final class StateStore implements AutoCloseable {
         plans = search.options.coverage() && !model.behaviour().next().isEmpty() ? model.actions().plans() : List.of();
         coverage = new long[plans.size()][2];
         keepsGraph = search.options.liveness() && !model.liveness().isEmpty();
+        graphFile = new SpillFile(search.options);
+        graph = new StateGraph.Steps(new IntPages((long) (search.options.memoryBytes() * FOR_STEPS), graphFile::map));
+        analysis = new IntPages((long) (search.options.memoryBytes() * FOR_ANALYSIS), graphFile::map);
         canPack = model.behaviour().next().size() == 1 && !model.engine().variables().isEmpty();
         stepsPerState = stepsPerState(model);
         seen = emptySet();
@@ -109,6 +119,8 @@ final class StateStore implements AutoCloseable {
         }
         if (seen.bytes() > search.options.memoryBytes() * FOR_FINGERPRINTS) {
             search.suspend(new Stop(Verdict.OUT_OF_MEMORY, "the fingerprints of the states fill the memory", List.of()));
+        } else if (search.reserve.isSpent()) {
+            search.suspend(new Stop(Verdict.OUT_OF_MEMORY, "the search ran out of memory", List.of()));
         } else if (hasTooManyExact()) {
             search.pauseWanted = true;
         }
@@ -189,6 +201,7 @@ final class StateStore implements AutoCloseable {
 
     @Override
     public void close() {
+        graphFile.close();
         paths.close();
         current.close();
         next.close();

@@ -58,6 +58,9 @@ final class Supervisor {
                 } else if (polls % POLLS_BETWEEN_REPORTS == 0) {
                     search.options.progress().accept(search.counts());
                 }
+                if (search.options.saving() != null) {
+                    search.reserve.keep();
+                }
                 if (search.isCheckpointDue()) {
                     search.pauseWanted = true;
                 }

@@ -56,4 +56,37 @@ class SpillTest {
 
         assertThat(path).hasSize(12).hasToString(search("Small", 1, 1L << 32, Long.MAX_VALUE).behaviour().toString());
     }
+
+    private SearchResult liveness(String properties, int workers, long memory) throws IOException, InterruptedException {
+        Path module = Files.writeString(folder.resolve("L.tla"), """
+                ---- MODULE L ----
+                EXTENDS Naturals
+                VARIABLE n
+                Up(p) == n[p] < 13 /\\ n' = [n EXCEPT ![p] = @ + 1]
+                Back == n[1] = 13 /\\ n[2] = 13 /\\ n' = [n EXCEPT ![1] = 11]
+                Spec == n = [p \\in 1..4 |-> 0] /\\ [][Back \\/ \\E p \\in 1..4 : Up(p)]_n /\\ \\A p \\in 1..4 : WF_n(Up(p))
+                Reaches == n[3] = 1 ~> n[4] = 13
+                Stays == <>[](n[1] = 13)
+                ====
+                """);
+        Model model = ModelLoader.load(module, Configuration.parse("L.cfg", "SPECIFICATION Spec PROPERTIES " + properties), List.of());
+        return ModelSearch.run(model, new SearchOptions(workers, null, memory, folder.resolve("states"), 0, true, false,
+                SearchOptions.NO_LISTENER, counts -> { }));
+    }
+
+    @Test
+    void aGraphOnDiskGivesTheSameLasso() throws IOException, InterruptedException {
+        SearchResult onDisk = liveness("Reaches Stays", 1, 2 << 20);
+
+        assertThat(onDisk.reason()).isEqualTo("Stays");
+        assertThat(onDisk.behaviour()).hasToString(liveness("Stays", 1, 1L << 32).behaviour().toString());
+    }
+
+    @Test
+    void sixteenWorkersBuildOneGraph() throws IOException, InterruptedException {
+        SearchResult result = liveness("Reaches", 16, 2 << 20);
+
+        assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.SAFE);
+        assertThat(result.distinct()).isEqualTo(14 * 14 * 14 * 14);
+    }
 }

@@ -5,6 +5,7 @@ import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.TemporalFormula;
 import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.liveness.IntPages;
 import dev.synod.engine.liveness.Liveness;
 import dev.synod.engine.liveness.StateGraph;
 import dev.synod.engine.model.Behaviour;
@@ -73,7 +74,7 @@ final class Lassos {
                 List.of(new Model.Temporal("", new Item(property, engine.top()))), fairness, List.of(), List.of(), null, List.of(), false);
         evaluator.watch().limit(EVALUATION_NANOS);
         Liveness liveness = new Liveness(model, evaluator);
-        return liveness.violation(new StateGraph(steps, initial, new Stored(liveness.atoms())), Deadline::check);
+        return liveness.violation(new StateGraph(steps, initial, IntPages.inHeap(), new Stored(liveness.atoms())), Deadline::check);
     }
 
     private final class Stored implements StateGraph.States {
