@@ -31,6 +31,7 @@ final class Confirmation {
     private final Evaluator evaluator;
     private final PlainValues values;
     private final List<Variable> variables;
+    private boolean open;
 
     Confirmation(Path module, List<Path> library, Configuration configuration, Engine engine) {
         this.configuration = configuration;
@@ -111,8 +112,14 @@ final class Confirmation {
         }
     }
 
-    private static void expect(boolean expected, Truth truth, String what) throws Declined {
-        if (truth.open() != null) {
+    /** Returns whether the last counterexample was declined only because a formula could not be evaluated. */
+    boolean wasLeftOpen() {
+        return open;
+    }
+
+    private void expect(boolean expected, Truth truth, String what) throws Declined {
+        open = truth.open() != null;
+        if (open) {
             throw new Declined("the reference evaluator cannot confirm the engine's counterexample: " + truth.open());
         } else if (truth.isTrue() != expected) {
             throw new Declined("the reference evaluator rejects the engine's counterexample: it finds " + what + " " + truth);

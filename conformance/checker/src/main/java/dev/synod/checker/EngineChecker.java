@@ -111,8 +111,17 @@ public final class EngineChecker implements EngineRunner {
         Configuration configuration = Configuration.parse(run.config().toString(),
                 run.deadlock() ? text : ConfigParser.parse(text).without("CHECK_DEADLOCK").text() + "CHECK_DEADLOCK FALSE\n");
         ModuleSource source = ModuleSource.of(run.module(), run.library());
-        Model model = ModelLoader.load(source, configuration);
-        Support.require(run, source, model, configuration);
+        Model model;
+        try {
+            model = ModelLoader.load(source, configuration);
+            Support.require(run, source, model, configuration);
+        } catch (Declined | RuntimeException e) {
+            Optional<RunResult> invalid = InputErrors.of(run, source, configuration, log);
+            if (invalid.isEmpty()) {
+                throw e;
+            }
+            return invalid.get();
+        }
         SearchOptions options = options(run, Objects.requireNonNull(log.getParent()), progress);
         if (run.checkpoints().isPresent()) {
             options = options.with(saving(run.checkpoints().get()));
@@ -138,15 +147,21 @@ public final class EngineChecker implements EngineRunner {
         return result;
     }
 
-    /** Returns why the reference evaluator does not confirm a counterexample; empty if it does, or if there is none. */
-    private static Optional<String> objection(ModelRun run, Configuration configuration, Model model, SearchResult found) {
-        try {
-            if (!found.behaviour().isEmpty()) {
-                new Confirmation(run.module(), run.library(), configuration, model.engine()).confirm(found);
-            }
+    /** Returns why a counterexample is not confirmed; empty if it is, or if there is none. */
+    private static Optional<String> objection(ModelRun run, Configuration configuration, Model model, SearchResult found)
+            throws IOException, InterruptedException {
+        if (found.behaviour().isEmpty()) {
             return Optional.empty();
-        } catch (Declined e) {
-            return Optional.of(Evaluation.message(e));
+        }
+        try {
+            Confirmation reference = new Confirmation(run.module(), run.library(), configuration, model.engine());
+            try {
+                reference.confirm(found);
+                return Optional.empty();
+            } catch (Declined e) {
+                boolean byTlc = reference.wasLeftOpen() && new TlcConfirmation(model, found).confirms(run, SourceText.read(run.config()));
+                return byTlc ? Optional.empty() : Optional.of(Evaluation.message(e));
+            }
         } catch (RuntimeException e) {
             return Optional.of("the reference evaluator failed on the engine's counterexample: " + Evaluation.message(e));
         }

@@ -170,9 +170,7 @@ class EngineCheckerTest {
     @CsvSource(delimiter = '|', textBlock = """
             INVARIANT Shallow              | cannot confirm
             INVARIANT Up                   | is an action
-            INVARIANT Missing              | Missing is not defined
             PROPERTY Up                    | is an action
-            ALIAS Missing                  | Missing is not defined
             INIT Nowhere NEXT Next         | no initial state
             INIT Infinite NEXT Stay        | infinite set
             CONSTRAINT Low PROPERTY Jumps  | no behaviour of the model is fair
@@ -244,5 +242,43 @@ class EngineCheckerTest {
 
         assertThat(report.outcome().orElseThrow().kind()).isEqualTo(ResultKind.SAFETY_FAILURE);
         assertThat(report.notes()).anyMatch(note -> note.startsWith("checked by TLC, because the reference evaluator cannot confirm"));
+    }
+
+    @Test
+    void aTypoNeedsNoTlc() throws Exception {
+        for (String keyword : List.of("INVARIANT", "ALIAS")) {
+            assertThat(result(run(keyword + " Missing"))).isInstanceOfSatisfying(CheckResult.ConfigError.class,
+                    error -> assertThat(error.message()).contains("Missing is not defined"));
+        }
+        ModelRun.Builder run = run("");
+        for (String typo : List.of("x < < 4", "y < 4")) {
+            Files.writeString(folder.resolve("M.tla"), MODULE.replace("x < 4", typo));
+            assertThat(result(run)).isInstanceOfSatisfying(CheckResult.SpecError.class,
+                    error -> assertThat(error.location().orElseThrow().beginLine()).isEqualTo(15));
+        }
+    }
+
+    @Tag("sweep")
+    @Test
+    void tlcConfirmsOnlyATrueCounterexampleThatTheReferenceEvaluatorCannotEvaluate() throws Exception {
+        String text = "SPECIFICATION Spec CONSTANT P = {a, b} INVARIANTS Fine Short";
+        ModelRun.Builder run = run(text);
+        Path module = Files.writeString(folder.resolve("M.tla"), """
+                ---- MODULE M ----
+                EXTENDS Integers, Sequences, TLC
+                CONSTANT P
+                VARIABLES queue, last
+                Next == \\E p \\in P, n \\in 1..2 : queue' = SortSeq(Append(queue, -n), <) /\\ last' = [last EXCEPT ![p].put = {n}]
+                Spec == queue = [i \\in 1..12 |-> i] /\\ last = [p \\in P |-> [put |-> {}]] /\\ [][Next]_<<queue, last>>
+                Short == Len(queue) < 15
+                Fine == Len(queue) < 17
+                ====
+                """);
+        assertThat(result(run).states()).hasSize(4);
+
+        Model model = ModelLoader.load(module, Configuration.parse("M.cfg", text), List.of());
+        SearchResult real = ModelSearch.run(model, 1, null, state -> { });
+        SearchResult wrong = new SearchResult(Verdict.INVARIANT, "Fine", real.behaviour(), -1, real.counts(), Map.of());
+        assertThat(new TlcConfirmation(model, wrong).confirms(run.build(), text)).isFalse();
     }
 }

@@ -60,7 +60,7 @@ final class ModelSearcher {
         Attempts attempts;
         try {
             attempts = engine.isEmpty() ? byTlc(prepared, log, progress)
-                    : new Attempts(engine.get().run(prepared, log, progress), Optional.empty(), prepared);
+                    : new Attempts(byEngine(engine.get(), prepared, log, progress), Optional.empty(), prepared);
         } catch (EngineRunner.Declined e) {
             Attempts byTlc = search(run, Optional.empty(), log, progress);
             return e.findingMissedBy(byTlc.result()).map(missed -> new Attempts(missed, byTlc.note(), byTlc.run()))
@@ -77,6 +77,21 @@ final class ModelSearcher {
             noteCheckpoint(prepared);
         }
         return attempts;
+    }
+
+    private RunResult byEngine(EngineRunner engine, ModelRun run, Path log, ProgressListener progress)
+            throws EngineRunner.Declined, IOException, InterruptedException {
+        long heap = Runtime.getRuntime().maxMemory() >> 20;
+        int asked = settings.heapMegabytes().orElse(settings.options().memoryMegabytes().orElse(0));
+        if (asked > heap) {
+            notes.accept("the engine has only " + Words.count(heap) + " of the " + Words.count(asked) + " MiB that were asked for, because"
+                    + " it runs in this Java process. Add -Xmx" + (asked + asked / 4L) + "m to JAVA_OPTS, or to MAVEN_OPTS in Maven");
+        }
+        RunResult found = engine.run(run, log, progress);
+        if (found.isInputError() && !settings.tools().isBundled()) {
+            throw new EngineRunner.Declined("the bundled parser does not accept the model");
+        }
+        return found;
     }
 
     private ModelRun withCheckpoints(ModelRun run, Optional<EngineRunner> engine) throws IOException {
