@@ -114,4 +114,13 @@ class LongRunsTest {
         // TLC's own reports have the time of day before the colon.
         assertThat(report.log().orElseThrow()).content().containsPattern("Progress\\(\\d+\\): \\d+ states generated");
     }
+
+    @Test
+    void theEngineSaysIfItHasLessMemoryThanWasAskedFor() throws IOException, InterruptedException {
+        CheckSettings huge = new CheckSettings(TlaTools.bundled(), List.of(), false, true, Optional.empty(), OptionalInt.empty(),
+                OptionalInt.of(100_000_000), 1, folder.resolve("work"));
+
+        assertThat(check(new Checker(huge, CheckListener.NONE).with(ModelChecker.SYNOD), "INVARIANT Short").notes())
+                .anyMatch(note -> note.contains("of the 100,000,000 MiB") && note.contains("MAVEN_OPTS"));
+    }
 }

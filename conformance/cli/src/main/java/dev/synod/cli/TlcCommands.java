@@ -5,6 +5,7 @@ import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.WorkFiles;
 import dev.synod.tlc.download.ToolsSetting;
 import dev.synod.tlc.process.RemoteWorker;
@@ -69,13 +70,17 @@ abstract class TlcCommands implements Callable<Integer> {
                 description = "A directory or jar with more modules. Repeatable; searched in order.")
         private List<Path> library = new ArrayList<>();
 
+        @Option(names = "--engine", paramLabel = "NAME",
+                description = "The model checker: tlc, or synod for Synod's engine with TLC's messages. Default: tlc")
+        private String engine = "tlc";
+
         @Parameters(paramLabel = "ARG", arity = "0..*",
                 description = "TLC's arguments, which -help lists. Those that begin with -X or -D go to Java.")
         private List<String> arguments = new ArrayList<>();
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            return new TlcCommandLine(tools(), library, arguments).run(out());
+            return new TlcCommandLine(tools(), library, arguments, ModelChecker.named("--engine", engine) == ModelChecker.SYNOD).run(out());
         }
     }
 

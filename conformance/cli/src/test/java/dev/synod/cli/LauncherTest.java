@@ -61,7 +61,8 @@ class LauncherTest {
     /** Returns the arguments of Java for a command, when one variable is all that the environment has of Java's options. */
     private String options(String command, String variable, String value) throws IOException, InterruptedException {
         Files.deleteIfExists(home.resolve("calls"));
-        ProcessBuilder builder = new ProcessBuilder("sh", home.resolve("bin/synod").toString(), command);
+        ProcessBuilder builder = new ProcessBuilder("sh", home.resolve("bin/synod").toString());
+        builder.command().addAll(List.of(command.split(" ")));
         builder.environment().keySet().removeIf(name -> name.contains("JAVA"));
         builder.environment().put("JAVA_HOME", home.toString());
         builder.environment().put("XDG_CACHE_HOME", Files.createTempDirectory(folder, "cache").toString());
@@ -78,6 +79,14 @@ class LauncherTest {
             assertThat(options("check", variable, "-XX:+UseZGC")).as(variable).doesNotContain("UseParallelGC", "HugePages");
         }
         assertThat(options("explore", "JAVA_OPTS", "@options.txt")).doesNotContain("UseParallelGC");
+    }
+
+    @Test
+    void theEngineGetsALargerHeapUnlessTheUserHasSetOne() throws IOException, InterruptedException {
+        assertThat(options("check --memory 900", "JAVA_OPTS", "")).doesNotContain("MaxRAMPercentage");
+        assertThat(options("check --engine=synod", "JAVA_OPTS", "")).contains("MaxRAMPercentage=50");
+        assertThat(options("check --engine synod --memory 900", "JAVA_OPTS", "")).contains("MaxRAMPercentage=85");
+        assertThat(options("check --engine synod", "JAVA_TOOL_OPTIONS", "-XX:MaxRAMPercentage=10")).doesNotContain("MaxRAMPercentage=50");
     }
 
     @Test

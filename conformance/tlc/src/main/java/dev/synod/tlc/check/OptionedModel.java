@@ -3,6 +3,7 @@ package dev.synod.tlc.check;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.checks.PlusCalTranslation;
 import dev.synod.spec.config.ConfigParser;
+import dev.synod.spec.config.ExtraInvariants;
 import dev.synod.spec.config.SourceText;
 import dev.synod.spec.config.Statements;
 import dev.synod.spec.finding.Finding;
@@ -41,7 +42,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record OptionedModel(Model given, Model model, TlcOptions options) {
-    private static final String MODULE = "ExtraInvariants";
     private static final String UNSET = PlusCalTranslation.DEFAULT_INIT_VALUE;
     private static final Pattern DECLARED = Pattern.compile("\\bCONSTANTS?\\s+(?:\\w+\\s*,\\s*)*" + UNSET + "\\b");
     private static final Pattern DEFINED = Pattern.compile("\\b" + UNSET + "\\s*==(?!=)");
@@ -65,17 +65,9 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
         StringBuilder config = new StringBuilder(options.checksDeadlock() ? statements.text()
                 : statements.without("CHECK_DEADLOCK").text() + "CHECK_DEADLOCK FALSE\n");
         config.append(unset ? "CONSTANT " + UNSET + " = " + UNSET + "\n" : "");
-        StringBuilder definitions = new StringBuilder();
-        int count = 0;
-        for (String formula : options.extraInvariants()) {
-            String name = formula.strip();
-            if (!name.matches("(?!TRUE$|FALSE$|\\d+$)\\w+")) {
-                name = "ExtraInvariant" + ++count;
-                definitions.append(name).append(" ==\n").append(formula).append("\n----\n");
-            }
-            config.append("INVARIANT ").append(name).append('\n');
-        }
-        Path module = definitions.isEmpty() ? given.module() : extended(given, definitions.toString(), settings);
+        ExtraInvariants extra = ExtraInvariants.of(options.extraInvariants());
+        config.append(extra.statements());
+        Path module = extra.definitions().isEmpty() ? given.module() : extended(given, extra, settings);
         ModelConfig written = new ModelConfig(given.shortName(), source, given.config().line(), Optional.of(config.toString()));
         return derived(given, module, written, options);
     }
@@ -108,7 +100,7 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
     }
 
     /** Writes a module that adds definitions to the model's, beside fresh copies of the modules that it needs. */
-    private static Path extended(Model given, String definitions, CheckSettings settings) throws IOException {
+    private static Path extended(Model given, ExtraInvariants extra, CheckSettings settings) throws IOException {
         Path folder = Files.createDirectories(settings.work().resolve("invariants").resolve(WorkFiles.nameOf(given))).toAbsolutePath();
         try (Stream<Path> old = Files.list(folder)) {
             for (Path file : old.toList()) {
@@ -119,9 +111,7 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
             ForeignFiles.refuseClasses(List.of(file.resolveSibling("")), settings.library());
             OutputFile.write(folder.resolve(file.getFileName()), Files.readAllBytes(file));
         }
-        String name = given.moduleName() + "_" + MODULE;
-        return OutputFile.writeString(folder.resolve(name + ".tla"),
-                "---- MODULE " + name + " ----\nEXTENDS " + given.moduleName() + "\n" + definitions + "====\n");
+        return extra.write(given.moduleName(), folder);
     }
 
     /** Returns a report that says what the options left unchecked. It is undecided if that is something that its verdict would claim. */

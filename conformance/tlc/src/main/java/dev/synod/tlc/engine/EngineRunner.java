@@ -56,6 +56,11 @@ public interface EngineRunner {
             this.finding = finding;
         }
 
+        /** Returns whether the engine has found a failure that it cannot confirm. */
+        public boolean hasFinding() {
+            return finding != null;
+        }
+
         /** Returns the engine's finding, unless TLC has found a failure too. The model is undecided then. */
         public Optional<RunResult> findingMissedBy(CheckResult byTlc) {
             boolean fails = byTlc instanceof CheckResult.SpecError || byTlc instanceof CheckResult.ConfigError

@@ -7,8 +7,12 @@ import dev.synod.spec.library.BundledModules;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.cache.UserCache;
+import dev.synod.tlc.engine.EngineRunner;
+import dev.synod.tlc.output.PrintedBehaviour;
 import dev.synod.tlc.output.PrintedErrors;
+import dev.synod.tlc.output.TlcPrinter;
 import dev.synod.tlc.output.ToolFeatures;
 import dev.synod.tlc.result.CheckResult;
 import java.io.File;
@@ -32,16 +36,19 @@ public final class TlcCommandLine {
     private static final String CONFIG = "-config";
     private static final int PARSE_ERROR = 150;
     private static final int CONFIG_ERROR = 151;
+    private static final int OTHER_ERROR = 255;
+    private static final int GENERAL_MESSAGE = 1000;
+    private static final int CONFIG_MESSAGE = 5001;
     private static final Set<String> WITH_VALUE = Set.of(CONFIG, "-workers", "-metadir", "-userFile", "-recover", "-checkpoint",
             "-coverage", "-depth", "-seed", "-aril", "-maxSetSize", "-dfid", "-fp", "-fpmem", "-fpbits", "-lncheck", "-dump", "-inv",
             "-invlevel", "-postCondition", "-teSpecOutDir", "-suppressMessages", "-messagesAsErrors", "-dumpTrace", "-loadTrace");
-    /** These turn off files that the bundled TLC never writes. */
-    private static final Set<String> NEEDLESS = Set.of(ToolFeatures.NO_ERROR_SPECIFICATION, "-noTE", "-noGenerateSpecTEBin", "-noTEBin");
 
     private final TlaTools tools;
     private final List<Path> library;
     private final List<String> java = new ArrayList<>();
     private final List<String> arguments;
+    private final NewerFlags newer;
+    private final boolean byEngine;
 
     /**
      * Takes a command line.
@@ -51,7 +58,13 @@ public final class TlcCommandLine {
      * @param words   TLC's arguments; those that begin with {@code -X} or {@code -D} go to Java
      */
     public TlcCommandLine(TlaTools tools, List<Path> library, List<String> words) {
+        this(tools, library, words, false);
+    }
+
+    /** Takes a command line, and whether Synod's engine checks the model in TLC's place if it can. */
+    public TlcCommandLine(TlaTools tools, List<Path> library, List<String> words, boolean byEngine) {
         this.tools = tools;
+        this.byEngine = byEngine;
         this.library = new ArrayList<>(library);
         for (String option : TlcCommand.javaOptions(words)) {
             if (option.startsWith(LIBRARY)) {
@@ -61,8 +74,8 @@ public final class TlcCommandLine {
                 java.add(option);
             }
         }
-        arguments = new ArrayList<>(TlcCommand.tlcOptions(words));
-        arguments.removeIf(option -> NEEDLESS.contains(option) && !ToolFeatures.knows(tools, option));
+        newer = new NewerFlags(TlcCommand.tlcOptions(words), flag -> !byEngine && ToolFeatures.knows(tools, flag));
+        arguments = newer.rest;
     }
 
     /**
@@ -76,23 +89,53 @@ public final class TlcCommandLine {
         try {
             int at = moduleIndex();
             Optional<Path> config = at < 0 ? Optional.empty() : config(withExtension(arguments.get(at), ".tla"), work);
-            if (config.isEmpty()) {
-                // TLC itself says what is missing, or prints its help.
-                return start(List.of(), library, arguments, work, out);
+            if (config.isEmpty() && newer.addsInvariants()) {
+                throw new UnusableInputException("-inv", "no module with a configuration", "both as files", "check their names");
             }
-            return check(ModelRun.of(withExtension(arguments.get(at), ".tla"), config.get()).library(library).build(), at, work, out);
+            PrintedBehaviour behaviour = new PrintedBehaviour();
+            Consumer<String> read = newer.dumps.isEmpty() ? out : out.andThen(behaviour);
+            // Without a model, TLC itself says what is missing, or prints its help.
+            int status = config.isEmpty() ? start(List.of(), library, arguments, work, read)
+                    : check(ModelRun.of(withExtension(arguments.get(at), ".tla"), config.get()).library(library).build(), at, work, read);
+            for (TraceDump dump : newer.dumps) {
+                dump.write(behaviour.steps(), printer(out));
+            }
+            return status;
         } finally {
             Folders.delete(work);
         }
     }
 
-    private int check(ModelRun run, int moduleIndex, Path work, Consumer<String> out) throws IOException, InterruptedException {
-        if (ConfigInput.refusal(tools, run, work.resolve("log")).orElse(null) instanceof CheckResult.ConfigError error) {
-            String message = "TLC found an error in the configuration file " + run.config() + " at " + error.message();
-            (arguments.contains("-tool") ? List.of("@!@!@STARTMSG 5001:1 @!@!@", message, "@!@!@ENDMSG 5001 @!@!@")
-                    : List.of("Error: " + message)).forEach(out);
+    private TlcPrinter printer(Consumer<String> out) {
+        return new TlcPrinter(arguments.contains("-tool"), out);
+    }
+
+    private int check(ModelRun given, int moduleIndex, Path work, Consumer<String> out) throws IOException, InterruptedException {
+        if (ConfigInput.refusal(tools, given, work.resolve("log")).orElse(null) instanceof CheckResult.ConfigError error) {
+            printer(out).error(CONFIG_MESSAGE, "TLC found an error in the configuration file " + given.config() + " at " + error.message());
             return CONFIG_ERROR;
         }
+        ModelRun run = newer.withInvariants(given, work.resolve("invariants"));
+        if (!byEngine) {
+            return checkByTlc(run, moduleIndex, work, out);
+        }
+        List<String> options = new ArrayList<>(arguments);
+        options.remove(moduleIndex);
+        options.addAll(java);
+        try {
+            return new EngineCommandLine(run, options, printer(out)).run(work.resolve("engine.log"));
+        } catch (EngineRunner.Declined e) {
+            out.accept("Checked by TLC, because " + e.getMessage() + ".");
+            int status = checkByTlc(run, moduleIndex, work, out);
+            if (status == 0 && e.hasFinding()) {
+                printer(out).error(GENERAL_MESSAGE, "The result is unknown: the engine found a failure that TLC does not confirm.");
+                return OTHER_ERROR;
+            }
+            return status;
+        }
+    }
+
+    private int checkByTlc(ModelRun run, int moduleIndex, Path work, Consumer<String> out) throws IOException, InterruptedException {
         if (!StagedModules.reachesReexports(run.module(), run.library())) {
             return check(run, false, moduleIndex, work, out);
         }
