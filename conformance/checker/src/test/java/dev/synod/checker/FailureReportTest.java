@@ -50,6 +50,8 @@ class FailureReportTest {
             Ends == <>(x = 2)
             Lingers == []<>(x < 2)
             Drawn == <>(x > RandomElement({0}))
+            Both == [](x < 2) /\\ Starts
+            Named == []Small /\\ Starts
             Hidden == [seen |-> x > 0]
             ====
             """;
@@ -62,6 +64,9 @@ class FailureReportTest {
             SPEC PROPERTY Starts Lingers | | UNEXPECTED | property  Lingers & no action changes state & x < 2
             SPEC PROPERTY Drawn Ends | Drawn | UNEXPECTED | found one of Ends
             SPEC PROPERTY Starts Ends ALIAS Hidden | | UNEXPECTED | property  Ends
+            SPEC PROPERTY Starts Both | | UNEXPECTED | property  Both is false in state
+            SPEC PROPERTY Starts Named | Named | AS_EXPECTED | is false in state
+            SPEC PROPERTY Starts Named | Starts | UNEXPECTED | expected a violation of Starts, found one of Named
             SPEC INVARIANT Small | | UNEXPECTED | 1 Initial predicate & input = 97 & 2 Up
             INIT Init NEXT Count INVARIANT Short | | UNEXPECTED | 1 Initial predicate & x = 0 & 10 more before these & 12 Count
             INIT Init NEXT Next | | UNEXPECTED | no action is enabled & Up  M.tla:6:7  x < 2 & 2 < 2 & Jump(k & k > x & CHECK_DEADLOCK
@@ -112,7 +117,8 @@ class FailureReportTest {
     private Model model(String name, String configuration, String violates) throws IOException {
         Path own = Files.createDirectories(folder.resolve(name));
         Path config = Files.writeString(own.resolve("M.cfg"), configuration.replace("SPEC", "CHECK_DEADLOCK FALSE SPECIFICATION Spec"));
-        Expectation expected = violates.isEmpty() ? Expectation.success() : new Expectation(ExpectedResult.LIVENESS_FAILURE,
+        ExpectedResult failure = configuration.contains("Named") ? ExpectedResult.SAFETY_FAILURE : ExpectedResult.LIVENESS_FAILURE;
+        Expectation expected = violates.isEmpty() ? Expectation.success() : new Expectation(failure,
                 Optional.of(violates), OptionalLong.empty(), OptionalLong.empty(), OptionalInt.empty());
         return new Model(name + "/M", Files.writeString(own.resolve("M.tla"), MODULE), config, new SearchMode.Exhaustive(), expected,
                 Optional.of(Duration.ofSeconds(1)), Optional.empty(), false, Optional.empty());

@@ -26,7 +26,10 @@ public final class ParserErrors {
         for (Matcher error = SEMANTIC.matcher(listed); error.find();) {
             Place place = new Place(error.group(5) + ".tla", number(error, 1), number(error, 2),
                     new Place.End(number(error, 3), number(error, 4)));
-            errors.add(Finding.of(FindingKind.SEMANTIC_ERROR, place, sentence(error.group(6)), ""));
+            // SANY reports an unknown operator symbol twice.
+            if (!error.group(6).startsWith("Couldn't resolve") || errors.stream().noneMatch(known -> known.place().equals(place))) {
+                errors.add(Finding.of(FindingKind.SEMANTIC_ERROR, place, sentence(error.group(6)), ""));
+            }
         }
         return errors.stream().distinct().toList();
     }

@@ -89,9 +89,9 @@ public final class ResolvedReader {
         if (found.isEmpty() && WrittenColumns.POINT.matcher(errors).find()) {
             found = List.of(ParserErrors.syntax(files.last(), errors));
         }
-        List<String> own = files.sources().stream().map(file -> file.getFileName().toString()).toList();
-        return Stream.concat(SanyParser.translations(files).stream(), found.stream().filter(error -> own.contains(error.place().file())))
-                .toList();
+        Stream<Finding> own = found.stream().flatMap(error -> files.sources().stream()
+                .filter(file -> file.endsWith(error.place().file())).limit(1).map(file -> Remedies.added(error, file)));
+        return Stream.concat(SanyParser.translations(files).stream(), own).toList();
     }
 
     private static ResolvedSpec resolve(ModuleNode root, SanyParser.Parsed parsed, Map<String, List<String>> sources, Modules modules,

@@ -423,8 +423,11 @@ public final class Checker {
         ViolatedProperty violated = violatedProperty(optioned, attempts);
         CheckResult result = attempts.result() instanceof CheckResult.LivenessViolation lasso ? violated.of(lasso) : attempts.result();
         Outcome found = Outcome.of(result, attempts.run().workers());
-        Outcome outcome = found.with(found.standsUnderProperty() ? violated.among(review.properties(found)) : found.properties(),
+        Outcome outcome = found.with(found.violatesFormula() ? violated.among(review.properties(found)) : found.properties(),
                 found.warnings());
+        if (result instanceof CheckResult.SafetyViolation part && found.violatesFormula()) {
+            result = new CheckResult.SafetyViolation(part.kind(), review.owner(part.property()), part.behaviour(), part.details());
+        }
         warnings.addAll(mutants ? attempts.found().warnings() : review.warnings(found, attempts.found().warnings()));
         CheckedModel report = Comparison.judge(CheckedModel.of(model, outcome, warnings, Optional.of(result)),
                 Comparison.Figures.of(attempts.run()), review.doubt(outcome, warnings)).withLog(Optional.of(result.details().log()));

@@ -84,6 +84,11 @@ public record Outcome(ResultKind kind, CheckResult.PropertyKind propertyKind, Li
         return propertyKind == CheckResult.PropertyKind.ACTION_PROPERTY || propertyKind == CheckResult.PropertyKind.INITIAL_PREDICATE;
     }
 
+    /** Returns whether a finite behaviour violates an invariant or a property. TLC counts a property's {@code []P} as an invariant. */
+    boolean violatesFormula() {
+        return standsUnderProperty() || propertyKind == CheckResult.PropertyKind.INVARIANT;
+    }
+
     /** Returns this outcome with other names for the violated properties, and with other warnings. */
     Outcome with(List<String> violated, List<String> otherWarnings) {
         return new Outcome(kind, propertyKind, violated, behaviourLength, place, message, generated, distinct, queued, depth, collision,

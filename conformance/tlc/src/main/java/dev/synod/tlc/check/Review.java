@@ -6,6 +6,7 @@ import dev.synod.spec.checks.PlusCalTranslation;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Severity;
+import dev.synod.spec.sany.Remedies;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.ModuleScan;
@@ -96,6 +97,7 @@ final class Review {
         boolean decided = DECIDED.contains(outcome.kind());
         List<Finding> loaded = findings();
         List<Finding> all = new ArrayList<>(ofChecker);
+        all.replaceAll(found -> Remedies.added(found, model.module()));
         all.removeIf(warning -> loaded.stream().anyMatch(finding -> finding.kind() == warning.kind()));
         loaded.forEach(finding -> all.add(decided && finding.refuses() ? finding.as(Severity.WARNING) : finding));
         if (failure != null && decided) {
@@ -121,12 +123,31 @@ final class Review {
         };
     }
 
-    /** Returns the violated properties by name, where TLC gives only the position of a formula. */
+    /** Returns the violated properties by name, where TLC names only a part of one, or gives its position. A pinned name stays. */
     List<String> properties(Outcome outcome) {
-        Matcher position = POSITION.matcher(String.join("\n", outcome.properties()));
-        if (!outcome.standsUnderProperty() || !position.matches()) {
+        String part = String.join("\n", outcome.properties());
+        ConfigFile config = ConfigFile.parse(model.config().text());
+        List<String> all = config.properties();
+        boolean listed = all.contains(part) || config.invariants().contains(part);
+        if (listed || all.isEmpty() || model.expectation().violates().equals(Optional.of(part))) {
             return outcome.properties();
         }
+        Matcher position = POSITION.matcher(part);
+        if (!position.matches()) {
+            // The part's own name says more, unless a manifest asks about a whole property.
+            return model.expectation().violates().filter(all::contains).isPresent() ? all : outcome.properties();
+        }
+        return owners(position);
+    }
+
+    /** Returns the name of the one property that has a part which TLC names by its position; else what TLC calls the part. */
+    String owner(String part) {
+        Matcher position = POSITION.matcher(part);
+        List<String> owners = position.matches() ? owners(position) : List.of();
+        return owners.size() == 1 ? owners.get(0) : part;
+    }
+
+    private List<String> owners(Matcher position) {
         List<String> all = ConfigFile.parse(model.config().text()).properties();
         List<String> owners = facts().map(known -> known.propertiesAt(position.group(3), Integer.parseInt(position.group(1)),
                 Integer.parseInt(position.group(2)))).orElseGet(() -> PropertyPlace.owners(model.module(), all, position.group()));

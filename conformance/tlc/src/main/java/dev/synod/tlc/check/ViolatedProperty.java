@@ -69,7 +69,7 @@ final class ViolatedProperty {
         }
         String wanted = expected.orElseThrow();
         CheckResult alone = alone(config(), wanted);
-        if (Outcome.of(alone, 1).standsUnderProperty()) {
+        if (Outcome.of(alone, 1).violatesFormula()) {
             return List.of(wanted);
         }
         return alone instanceof CheckResult.Success ? candidates.stream().filter(name -> !name.equals(wanted)).toList() : candidates;

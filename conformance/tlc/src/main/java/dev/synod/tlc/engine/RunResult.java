@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The result of one search by TLC or the engine, and its warnings, of which the result's details have only the texts. */
 @NullMarked
-public record RunResult(CheckResult result, List<Finding> warnings) { 
+public record RunResult(CheckResult result, List<Finding> warnings) {
     /** Returns whether a module or the configuration was refused before any search. */
     public boolean isInputError() {
         return result instanceof CheckResult.ConfigError

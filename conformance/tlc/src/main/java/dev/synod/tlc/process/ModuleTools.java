@@ -3,6 +3,7 @@ package dev.synod.tlc.process;
 import dev.synod.files.OutputFile;
 import dev.synod.files.TemporaryFiles;
 import dev.synod.spec.finding.Finding;
+import dev.synod.spec.sany.Remedies;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModuleReport;
@@ -85,7 +86,7 @@ public class ModuleTools {
             output = new ParserOutput();
             report = parse(module, true, output);
         }
-        output.findings().forEach(errors);
+        output.findings().forEach(error -> errors.accept(Remedies.added(error, module)));
         return report;
     }
 
@@ -110,7 +111,8 @@ public class ModuleTools {
         // SANY exits with 0 even after semantic errors, and it may crash without one.
         if (output.hasError()) {
             ParserOutput.ParserError error = output.error();
-            String others = output.findings().stream().skip(1).map(other -> "\n" + other).collect(Collectors.joining());
+            String others = output.findings().stream().skip(1).map(other -> "\n" + Remedies.added(other, module))
+                    .collect(Collectors.joining());
             return new ModuleReport(module, Status.WRONG, error.message() + others, error.location(), Optional.of(log));
         }
         boolean complete = ending.exitCode() == 0 && output.processed(name(module));

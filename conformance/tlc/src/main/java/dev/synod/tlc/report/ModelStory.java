@@ -108,7 +108,7 @@ public final class ModelStory {
             behaviour(deadlock.behaviour());
         } else if (result instanceof CheckResult.SpecError error) {
             error.location().filter(at -> error.stage() != CheckResult.Stage.EVALUATION)
-                    .flatMap(at -> Remedies.of(error.message(), report.model().module(), at)).ifPresent(fix -> line("fix", fix));
+                    .flatMap(at -> ModuleStory.remedy(error.message(), report.model().module(), at)).ifPresent(fix -> line("fix", fix));
             behaviour(error.behaviour());
         } else if (result instanceof CheckResult.ToolCrash crash) {
             crash.tail().forEach(tail -> lines.add("    " + tail));

@@ -1,12 +1,16 @@
 package dev.synod.tlc.report;
 
+import dev.synod.spec.sany.Remedies;
 import dev.synod.tlc.ModuleReport;
 import dev.synod.tlc.ModuleReport.Status;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.result.Location;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Tells what a tool made of modules. One text for all faces. */
 public final class ModuleStory {
@@ -31,7 +35,7 @@ public final class ModuleStory {
         lines.add(name + ": " + report.status().label());
         report.location().ifPresent(at -> lines.add("  at        " + at));
         report.message().lines().filter(line -> !line.isBlank()).forEach(line -> lines.add("  message   " + line));
-        report.location().flatMap(at -> Remedies.of(report.message(), report.module(), at))
+        report.location().flatMap(at -> remedy(report.message(), report.module(), at))
                 .ifPresent(fix -> lines.add("  fix       " + fix));
         report.log().ifPresent(log -> lines.add("  log       " + Words.path(log)));
         lines.add("  rerun     " + again);
@@ -50,5 +54,9 @@ public final class ModuleStory {
         List<String> parts = new ArrayList<>();
         counts.forEach((status, count) -> parts.add(count + " " + status.label()));
         return Words.of(reports.size(), "module") + ": " + String.join(", ", parts);
+    }
+
+    static Optional<String> remedy(String message, Path module, Location at) {
+        return Remedies.of(message, module.resolveSibling(at.module() + ".tla"), at.beginLine(), at.beginColumn());
     }
 }

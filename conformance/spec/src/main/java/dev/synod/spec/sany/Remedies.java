@@ -1,7 +1,9 @@
-package dev.synod.tlc.report;
+package dev.synod.spec.sany;
 
 import dev.synod.spec.config.SourceText;
-import dev.synod.tlc.result.Location;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,9 +16,10 @@ import org.jspecify.annotations.NullMarked;
 
 /** Suggests a fix for the common mistakes that SANY and the PlusCal translator report without one. */
 @NullMarked
-final class Remedies {
+public final class Remedies {
     private static final Pattern UNKNOWN =
-            Pattern.compile("Unknown operator: `(.+)'\\.|Could not find declaration or definition of symbol '(.+)'\\.");
+            Pattern.compile("Unknown operator: `(.+)'|Could not find declaration or definition of symbol '(.+)'");
+    private static final Pattern LET_OR_IN = Pattern.compile("\\b(LET|IN)\\b");
     private static final String PARAMETERS = "\\s*(?:\\([^=]*\\)|\\[[^=]*])?\\s*";
     private static final Pattern SINGLE_EQUALS = Pattern.compile("\\s*(\\w+)" + PARAMETERS + "=(?![=>]).*");
     /** The operators of the standard modules, as SANY spells them. */
@@ -31,20 +34,30 @@ final class Remedies {
     private Remedies() {
     }
 
-    /** Returns the fix for an error in a module, or in one beside it. */
-    static Optional<String> of(String message, Path module, Location at) {
+    /** Returns a finding about a module, or about one beside it, with its fix if it is such a mistake. */
+    public static Finding added(Finding found, Path module) {
+        if (found.kind() != FindingKind.SYNTAX_ERROR && found.kind() != FindingKind.SEMANTIC_ERROR) {
+            return found;
+        }
+        Place at = found.place();
+        return of(found.message(), module.resolveSibling(at.file()), at.line(), at.column())
+                .map(fix -> Finding.of(found.kind(), at, found.message(), fix)).orElse(found);
+    }
+
+    /** Returns the fix for an error at a position in a file. */
+    public static Optional<String> of(String message, Path file, int line, int column) {
         if (message.contains("Missing label")) {
             return Optional.of("Put a label such as Step: before this statement. PlusCal needs one at the start of a process, before while,"
-                    + " after call, return and goto, and between two assignments to one variable");
+                    + " after call, return and goto, after an if or either that contains one of these or a label,"
+                    + " and between two assignments to one variable");
         }
-        List<String> lines = lines(module.resolveSibling(at.module() + ".tla"));
-        Matcher unknown = UNKNOWN.matcher(message);
+        List<String> lines = lines(file);
+        Matcher unknown = UNKNOWN.matcher(message.lines().findFirst().orElse(""));
         if (unknown.find()) {
             String name = unknown.group(unknown.start(1) < 0 ? 2 : 1);
-            return misplaced(name, lines, at.beginLine()).or(() -> exporter(name));
+            return misplaced(name, lines, line).or(() -> exporter(name));
         }
-        return at.beginLine() < 1 || at.beginLine() > lines.size() ? Optional.empty()
-                : confusedEquals(message, lines.get(at.beginLine() - 1), at.beginColumn());
+        return line < 1 || line > lines.size() ? Optional.empty() : confusedEquals(message, lines.get(line - 1), column);
     }
 
     private static Optional<String> confusedEquals(String message, String line, int column) {
@@ -56,7 +69,7 @@ final class Remedies {
             return Optional.of("To define " + definition.group(1) + ", write == after its name. A single = compares");
         }
         // A definition at the start of a line is right, and the expression before it is unfinished.
-        boolean inside = !before.isBlank() || rest.matches("\\w+'.*");
+        boolean inside = !before.isBlank() || rest.matches("\\w+'.*") || !before.isEmpty() && message.contains("and token \"==\"");
         return inside && rest.contains("==") && (message.contains("Beginning of definition") || rest.startsWith("=="))
                 ? Optional.of("To compare, or to give a variable its next value, write =. A double == begins a definition")
                 : Optional.empty();
@@ -64,10 +77,20 @@ final class Remedies {
 
     private static Optional<String> misplaced(String name, List<String> lines, int used) {
         Pattern defined = Pattern.compile("\\s*(?:LOCAL\\s+)?" + Pattern.quote(name) + PARAMETERS + "(==|\u225C).*");
-        Pattern declared = Pattern.compile("\\s*(CONSTANT|VARIABLE)S?\\b[\\w\\s,]*\\b" + Pattern.quote(name) + "\\b.*");
+        Pattern declared = Pattern.compile("\\s*(CONSTANT|VARIABLE)S?\\s+(\\w+\\s*,\\s*)*" + Pattern.quote(name) + "\\b");
+        List<String> code = lines.stream().map(text -> text.replaceFirst("\\\\\\*.*", "")).toList();
+        long openLets = 0;
         for (int line : IntStream.rangeClosed(1, lines.size()).toArray()) {
-            boolean defines = defined.matcher(lines.get(line - 1)).matches();
-            if (line > used && (defines || declared.matcher(lines.get(line - 1)).matches())) {
+            String text = code.get(line - 1);
+            boolean defines = openLets <= 0 && defined.matcher(text).matches();
+            boolean declares = text.matches("\\s*(CONSTANT|VARIABLE).*")
+                    && declared.matcher(String.join("\n", code.subList(line - 1, code.size()))).lookingAt();
+            if (line > used) {
+                // A name in a later LET is another one.
+                openLets += LET_OR_IN.matcher(text).results().mapToInt(word -> word.group().equals("LET") ? 1 : -1).sum();
+                openLets = Math.max(0, openLets);
+            }
+            if (line > used && (defines || declares)) {
                 return Optional.of(name + " is " + (defines ? "defined" : "declared") + " only in line " + line
                         + ". Move that above its first use");
             }

@@ -1,8 +1,7 @@
-package dev.synod.tlc.report;
+package dev.synod.spec.sany;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.tlc.result.Location;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +28,9 @@ class RemediesTest {
             Next == Step;Step == x' = x  | 1 | 9  | Unknown operator: `Step'.                | defined only in line 2
             Next == Len;Len == 1         | 1 | 9  | Unknown operator: `Len'.                 | defined only in line 2
             Init == y = 0;VARIABLES x, y | 1 | 9  | Unknown operator: `y'.                   | declared only in line 2
+            Inv ==;  x == 3              | 2 | 3  | Encountered "Beginning of definition" and token "==" | write =.
+            I == N;CONSTANTS;  M,;  N    | 1 | 6  | Unknown operator: `N'.                   | declared only in line 2
+            I == k;O == LET;  k == 2 IN k | 1 | 6 | Unknown operator: `k'.                   |
             Sum(n) ==;  Sum(n - 1)       | 2 | 3  | Unknown operator: `Sum'.                 | RECURSIVE
             Next == Stpe;Step == x' = x  | 1 | 9  | Unknown operator: `Stpe'.                |
             while x < 3 do               | 1 | 1  | Missing label at the following location: | Put a label
@@ -36,7 +38,7 @@ class RemediesTest {
     void aCommonMistakeGetsItsFix(String lines, int line, int column, String message, String fix) throws IOException {
         Path module = Files.writeString(folder.resolve("M.tla"), lines.replace(';', '\n'));
 
-        Optional<String> remedy = Remedies.of(message, module, Location.at("M", line, column));
+        Optional<String> remedy = Remedies.of(message, module, line, column);
 
         assertThat(remedy.isPresent()).isEqualTo(fix != null);
         remedy.ifPresent(text -> assertThat(text).contains(fix));
