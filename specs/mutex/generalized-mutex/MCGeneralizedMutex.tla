@@ -98,8 +98,8 @@ TwoAreInside == <>(~ MutualExclusion)
 
 \* synod: accept dead-action Yield: in the quick models, only obliging processes get an Inquire
 \* synod: accept dead-branch ReceiveInquire `/\ chan' = c /\ UNCHANGED <<grants, inquiries>>`: in the quick models, each Inquire is obeyed at once
-\* synod: accept dead-branch ReceiveInquire `/\ inquiries' = [inquiries EXCEPT ![p] = @ \cup {q}] /\ chan' = c /\ U ...`: in the quick models, each Inquire is obeyed at once
+\* synod: accept dead-branch ReceiveInquire `/\ inquiries' = [inquiries EXCEPT ![p] = @ \cup {q}] /\ chan' = c /\ U ... 525fd1e3`: in the quick models, each Inquire is obeyed at once
 \* synod: accept dead-branch ReceiveRequest `Sent(c, p, noted[p].process, [type |-> "Inquire"])`: the quick models of StarvationFreedom do not reach it
-\* synod: accept dead-branch Request `/\ queue' = [queue EXCEPT ![p] = @ \cup {a}] /\ chan' = c /\ UNCHANGED ...`: the quick models of TwoAreInside do not reach it
-\* synod: accept dead-branch ReceiveRequest `/\ queue' = [queue EXCEPT ![p] = @ \cup {a}] /\ IF Precedes(a, noted[p ...`: the quick models of TwoAreInside do not reach it
+\* synod: accept dead-branch Request `/\ queue' = [queue EXCEPT ![p] = @ \cup {a}] /\ chan' = c /\ UNCHANGED ... e22cdfcc`: the quick models of TwoAreInside do not reach it
+\* synod: accept dead-branch ReceiveRequest `/\ queue' = [queue EXCEPT ![p] = @ \cup {a}] /\ IF Precedes(a, noted[p ... 3b7c6853`: the quick models of TwoAreInside do not reach it
 =============================================================================

@@ -46,6 +46,6 @@ RA == INSTANCE RicartAgrawala WITH
 
 IsRicartAgrawala == RA!Init /\ [][RA!Next]_RA!vars
 
-\* synod: accept dead-branch Request `/\ queue' = [queue EXCEPT ![p] = @ \cup {a}] /\ chan' = c /\ UNCHANGED ...`: the quick models of IsRicartAgrawala do not reach it
-\* synod: accept dead-branch ReceiveRequest `/\ inquired' = [inquired EXCEPT ![p] = TRUE] /\ chan' = IF HasOwnGrant ...`: the quick models of IsRicartAgrawala do not reach it
+\* synod: accept dead-branch Request `/\ queue' = [queue EXCEPT ![p] = @ \cup {a}] /\ chan' = c /\ UNCHANGED ... e22cdfcc`: the quick models of IsRicartAgrawala do not reach it
+\* synod: accept dead-branch ReceiveRequest `/\ inquired' = [inquired EXCEPT ![p] = TRUE] /\ chan' = IF HasOwnGrant ... 12dce5f1`: the quick models of IsRicartAgrawala do not reach it
 =============================================================================

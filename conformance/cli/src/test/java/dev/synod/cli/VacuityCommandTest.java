@@ -105,7 +105,8 @@ class VacuityCommandTest {
         module("Natural == level >= 0\nBoth == Fits /\\ Natural");
         config("Tank.cfg", 2, "INVARIANT Natural");
         config("TankLarge.cfg", 5, "");
-        assertThat(check("--strict").ending(1)).contains("Spill is never taken", "no model that takes it checks Natural [dead-action]");
+        assertThat(check("--strict").ending(1)).contains("Spill is never taken",
+                "no passing model that takes it checks Natural [dead-action]");
         config("TankLarge.cfg", 5, "INVARIANT Both");
         check("--strict").ending(0);
     }
@@ -127,7 +128,7 @@ class VacuityCommandTest {
         Files.writeString(own.resolve("Disk.cfg"), "INIT Init NEXT Next CONSTANT Crashes = 0 INVARIANT Durable");
         Files.writeString(own.resolve("DiskCrash.cfg"), "INIT Init NEXT Next CONSTANT Crashes = 1 INVARIANT TypeOK");
         assertThat(CommandRun.of("check", own.toString(), "--engine", "synod", "--strict").ending(1))
-                .contains("no model that takes it checks Durable [dead-branch]");
+                .contains("no passing model that takes it checks Durable [dead-branch]");
     }
 
     @Test
@@ -183,7 +184,7 @@ class VacuityCommandTest {
     @Test
     void aModelThatMustFailExercisesActionsButNotOtherProperties() throws IOException {
         module("Rises == [][Spill => level' > level]_level\nHigh == level = 3 => Fits");
-        config("Tank.cfg", 2, "INVARIANT High");
+        config("Tank.cfg", 2, "INVARIANT High PROPERTY Rises");
         config("spills.cfg", 5, "INVARIANT High PROPERTY Rises");
         manifest("spills.cfg");
         assertThat(check().ending(0)).contains("`level = 3` is never true").doesNotContain("dead-action");

@@ -1,10 +1,6 @@
 package dev.synod.engine.vacuity;
 
-import dev.synod.engine.Engine;
-import dev.synod.engine.Evaluator;
 import dev.synod.engine.model.Model;
-import dev.synod.engine.value.EvalException;
-import dev.synod.engine.value.LimitException;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.analysis.Exercise;
@@ -15,12 +11,12 @@ import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.NextRelation;
 import dev.synod.spec.resolved.Position;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +25,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class ActionPoints {
 
-    private static final Duration FOR_SWITCHES = Duration.ofSeconds(1);
-
     private final Source source;
-    private final Evaluator evaluator;
+    private final Constants constants;
     private final Runnable checkSize;
     /** What a step must satisfy to stay in the model. */
     private final List<Expr> constraints = new ArrayList<>();
@@ -44,11 +38,10 @@ final class ActionPoints {
     /** The actions that the current branch applies in each of its steps. */
     private List<Definition> applied = new ArrayList<>();
 
-    ActionPoints(Model model, Source source, Runnable checkSize) {
+    ActionPoints(Model model, Source source, Constants constants, Runnable checkSize) {
         this.source = source;
         this.checkSize = checkSize;
-        evaluator = new Evaluator(model.engine());
-        evaluator.watch().limit(FOR_SWITCHES.toNanos());
+        this.constants = constants;
         if (!model.asksForLevel()) {
             model.constraints().forEach(constraint -> constraints.add(Logic.op(Builtin.PRIME, constraint)));
         }
@@ -68,7 +61,6 @@ final class ActionPoints {
 
     List<Point> of(Expr next, Probe root) {
         alternative(next, Surroundings.NONE, root);
-        evaluator.watch().unlimited();
         points.removeIf(point -> opaque.stream().anyMatch(action -> action.position().contains(point.position)));
         return points;
     }
@@ -80,8 +72,24 @@ final class ActionPoints {
         Definition named = named(action);
         if (forbidden.contains(named)) {
             opaque.addAll(NextRelation.actions(action));
-        } else if (named != null || isChoice(action) || Exprs.conjuncts(action).stream().noneMatch(guard -> isSwitched(guard, false))) {
-            branch(action, named, !isChoice(action), around, before);
+            return;
+        }
+        Optional<Expr> off = named != null || isChoice(action) ? Optional.empty() : falseSwitch(action);
+        off.ifPresentOrElse(condition -> turnedOff(action, condition, around),
+                () -> branch(action, named, !isChoice(action), around, before));
+    }
+
+    private Optional<Expr> falseSwitch(Expr branch) {
+        return Exprs.conjuncts(branch).stream().filter(guard -> constants.make(guard, false)).findFirst();
+    }
+
+    /** Adds the point of a branch that the constants turn off, or those of the actions that it chooses among. */
+    private void turnedOff(Expr branch, Expr condition, Surroundings around) {
+        Probe off = Probe.turnedOff(condition, wording -> "the constants turn it off by " + source.quote(condition, wording.place()));
+        if (branch.level() == Level.ACTION && isChoice(branch)) {
+            branch(branch, null, false, around, off);
+        } else {
+            points.add(branchPoint(branch, off));
         }
     }
 
@@ -111,14 +119,19 @@ final class ActionPoints {
     private Point branchPoint(Expr branch, Probe taken) {
         Point point = new Point(FindingKind.DEAD_BRANCH, branch.position(), Exercise.BRANCH, taken,
                 wording -> "the branch " + source.quote(branch) + " of " + source.owner(branch.position()) + wording.isNever("taken"));
-        point.part = source.quote(branch);
+        point.part = source.identify(branch);
         return point;
     }
 
     private Probe taken(Expr action, Probe guards) {
         Probe enabled = guards.child(Probe.Mode.ACTION, action);
-        return constraints.isEmpty() ? enabled : enabled.child(Probe.Mode.STEP, Logic.op(Builtin.AND, action, Logic.and(constraints)),
+        if (constraints.isEmpty()) {
+            return enabled;
+        }
+        Probe allowed = enabled.child(Probe.Mode.STEP, Logic.op(Builtin.AND, action, Logic.and(constraints)),
                 wording -> "the constraints allow none of its steps");
+        allowed.guards = constraints.stream().map(each -> Logic.unfolded(each.is(Builtin.PRIME) ? each.parts().get(0) : each)).toList();
+        return allowed;
     }
 
     /** Adds the points inside an action, and returns the probe of its last guard. */
@@ -159,8 +172,9 @@ final class ActionPoints {
     private void disjuncts(Expr guard, Surroundings around, Probe before) {
         List<Expr> all = Logic.operands(guard, Builtin.OR);
         for (Expr disjunct : all) {
-            if (all.size() > 1 && !Logic.isFixed(disjunct) && !isSwitched(disjunct, false) && !isFailure(disjunct)) {
-                points.add(branchPoint(disjunct, taken(around.completed(disjunct), walk(disjunct, around, before))));
+            if (all.size() > 1 && !Logic.isFixed(disjunct) && !isFailure(disjunct)) {
+                falseSwitch(disjunct).ifPresentOrElse(condition -> turnedOff(disjunct, condition, around),
+                        () -> points.add(branchPoint(disjunct, taken(around.completed(disjunct), walk(disjunct, around, before)))));
             }
         }
     }
@@ -183,6 +197,7 @@ final class ActionPoints {
             last = last.child(Probe.Mode.ACTION, inside.reached(Logic.TRUE), wording -> "the set "
                     + source.quote(Objects.requireNonNull(range.set()), wording.place()) + wording.isAlways("empty")
                     + around.qualifier());
+            last.guards = List.of(Objects.requireNonNull(range.set()));
         }
         return walk(bind.body(), inside, last);
     }
@@ -190,16 +205,16 @@ final class ActionPoints {
     private Probe guard(Expr condition, boolean value, Surroundings around, Probe before) {
         Probe probe = before.child(Probe.Mode.ACTION, around.reached(value ? condition : Logic.not(condition)),
                 wording -> source.quote(condition, wording.place()) + wording.isNever(Boolean.toString(value)) + around.qualifier());
-        probe.guard = source.quote(condition);
+        probe.guards = List.of(condition);
         return probe;
     }
 
     /** Adds the points of an arm, which is an action, or else a value in an assignment. */
     private void arm(Expr whole, Logic.Arm arm, @Nullable Expr assignment, Surroundings around, Probe before) {
         Expr condition = arm.condition();
-        boolean off = arm.passed().stream().anyMatch(passed -> isSwitched(passed, true))
-                || condition != null && isSwitched(condition, false);
-        if (off && named(arm.value()) == null) {
+        Optional<Expr> off = constants.turnOff(arm);
+        if (off.isPresent() && named(arm.value()) == null) {
+            turnedOff(arm.value(), off.get(), around);
             return;
         } else if (condition == null && whole instanceof Expr.Case) {
             // OTHER is often a default that should not be needed.
@@ -257,19 +272,6 @@ final class ActionPoints {
     /** Returns whether a value is a variable or one of its elements, which is how an assignment says "no change". */
     private static boolean isPartOf(Expr variable, Expr value) {
         return Exprs.same(variable, value) || value instanceof Expr.Index index && isPartOf(variable, index.function());
-    }
-
-    /** Returns whether the constants give a condition some value. A branch that they turn off is off on purpose. */
-    private boolean isSwitched(Expr condition, boolean value) {
-        if (condition.is(value ? Builtin.OR : Builtin.AND)) {
-            return condition.parts().stream().anyMatch(part -> isSwitched(part, value));
-        }
-        try {
-            Engine engine = evaluator.engine();
-            return Logic.isFixed(condition) && evaluator.holds(condition, engine.top(), engine.unknown(), engine.unknown()) == value;
-        } catch (EvalException | LimitException e) {
-            return false;
-        }
     }
 
     /** Returns whether a branch must not be taken. */

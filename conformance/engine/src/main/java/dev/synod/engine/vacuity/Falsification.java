@@ -6,16 +6,12 @@ import dev.synod.engine.Variable;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.vacuity.Witnesses.Node;
 import dev.synod.engine.value.EvalException;
-import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.LimitException;
-import dev.synod.engine.value.SetValue;
-import dev.synod.engine.value.Sets;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
-import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
@@ -31,6 +27,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -49,9 +47,7 @@ final class Falsification {
     /** A changed state may make a recursion endless or a power set huge. A claim is given up after a few such copies. */
     private static final Duration FOR_A_COPY = Duration.ofMillis(200);
     private static final int MOST_ABANDONED = 3;
-    private static final List<String> ORDERS = List.of("<", ">", "\\leq", "\\geq");
     private static final List<String> IMPURE = List.of("Assert", "TLCGet", "TLCSet", "Print", "PrintT", "RandomElement");
-    private static final SetValue NEAR = Sets.interval(IntValue.of(-8), IntValue.of(8));
 
     private final Model model;
     private final Source source;
@@ -73,7 +69,7 @@ final class Falsification {
         final Expr fails;
         final List<Variable> read;
         final Set<String> fields = new HashSet<>();
-        /** For each comparison that no copy has matched yet, the formula that says that it matches. */
+        /** The goals of its comparisons that no copy has met yet. */
         final List<Expr> unmatched = new ArrayList<>();
         final List<State> applicable = new ArrayList<>();
         int examined;
@@ -81,9 +77,9 @@ final class Falsification {
         int defined;
         int abandoned;
 
-        Trial(Claim claim) {
+        Trial(Claim claim, Expr fails) {
             this.claim = claim;
-            fails = claim.fails();
+            this.fails = fails;
             read = Exprs.declared(fails).stream().map(symbol -> model.engine().variable(symbol)).filter(Objects::nonNull)
                     .sorted((one, other) -> one.index() - other.index()).toList();
             Exprs.reach(fails, new HashSet<>(), part -> {
@@ -94,62 +90,27 @@ final class Falsification {
         }
     }
 
-    Falsification(Model model, Source source, List<Claim> claims) {
+    Falsification(Model model, Source source, Comparisons comparisons, List<Claim> claims) {
         this.model = model;
         this.source = source;
         evaluator = new Evaluator(model.engine());
         steps = new Witnesses(model, Probe.root(), List.of());
         changed = new ChangedStates(random, model.engine().atoms().model("synod_foreign"));
         for (Claim claim : claims) {
-            evaluator.watch().limit(FOR_A_COPY.toNanos());
-            Trial trial = new Trial(claim);
+            boolean implied = !isOpaque(claim.applies()) && !isOpaque(claim.formula())
+                    && comparisons.isAlways(true, claim.formula(), claim.around());
+            Trial trial = new Trial(claim, implied ? claim.around().reached(Logic.not(claim.formula())) : claim.fails());
             if (!trial.read.isEmpty() && !isOpaque(trial.fails) && !model.asksForLevel()) {
-                comparisons(claim.formula(), claim.around(), trial.unmatched);
+                comparisons.goals(claim.formula(), claim.around(), trial.unmatched);
                 trials.add(trial);
             }
         }
-        evaluator.watch().unlimited();
     }
 
     /** Returns whether a formula may fail only in states that changes do not make, or may have side effects. */
     private static boolean isOpaque(Expr formula) {
         return Logic.reaches(formula, part -> part.is(Builtin.ENABLED) || Logic.calls(part, "FiniteSets", "IsFiniteSet")
                 || IMPURE.stream().anyMatch(name -> Logic.calls(part, "TLC", name)));
-    }
-
-    private void comparisons(Expr expr, Surroundings around, List<Expr> found) {
-        Definition callee = Logic.callee(expr);
-        boolean equation = expr.is(Builtin.EQUAL) || expr.is(Builtin.UNEQUAL);
-        if (Logic.isFixed(expr) || expr instanceof Expr.Lambda || expr instanceof Expr.Except
-                || equation && Exprs.same(expr.parts().get(0), expr.parts().get(1))) {
-            return;
-        } else if (callee != null) {
-            comparisons(Exprs.unfold(callee, expr.parts()), around, found);
-        } else if (expr instanceof Expr.Let let) {
-            comparisons(let.body(), around.in(let), found);
-        } else if (expr instanceof Expr.Bind bind) {
-            Surroundings inside = around;
-            for (Expr.Range range : Logic.isBounded(bind) ? bind.ranges() : List.<Expr.Range>of()) {
-                inside = inside.over(range);
-            }
-            comparisons(Logic.isBounded(bind) ? bind.body() : Logic.TRUE, inside, found);
-        } else {
-            boolean membership = expr.is(Builtin.IN) || expr.is(Builtin.NOT_IN);
-            if (equation || membership || hasDistantBound(expr)) {
-                found.add(around.reached(Logic.op(membership ? Builtin.IN : Builtin.EQUAL, expr.parts().get(0), expr.parts().get(1))));
-            }
-            expr.parts().forEach(part -> comparisons(part, around, found));
-        }
-    }
-
-    /** Returns whether a formula compares a number with a constant that a few changes may not reach, as {@code Len(log) < 1000} does. */
-    private boolean hasDistantBound(Expr formula) {
-        try {
-            return ORDERS.stream().anyMatch(order -> Logic.calls(formula, "Naturals", order)) && formula.parts().stream()
-                    .anyMatch(side -> Logic.isFixed(side) ? !NEAR.contains(evaluator.value(side)) : side.level() == Level.CONSTANT);
-        } catch (EvalException | LimitException e) {
-            return true;
-        }
     }
 
     /** Goes on for some processor time, so that the result depends little on what else the machine does. */
@@ -298,10 +259,13 @@ final class Falsification {
     private Exercise.Gap gap(List<Trial> same) {
         Claim claim = same.get(0).claim;
         String owner = source.owner(claim.formula().position());
-        String where = owner.equals(claim.property()) ? owner : owner + " (used by " + claim.property() + ")";
+        List<Expr> calls = claim.calls().stream().filter(call -> !call.parts().isEmpty()).toList();
+        String usage = claim.property() + (calls.isEmpty() ? "" : ", through " + source.quote(calls.get(0)));
+        String where = owner.equals(claim.property()) ? usage : owner + " (used by " + usage + ")";
+        String part = Stream.concat(Stream.of(claim.formula()), calls.stream()).map(source::identify).collect(Collectors.joining(" "));
         Set<String> properties = new LinkedHashSet<>(same.stream().map(trial -> trial.claim.property()).toList());
         String quote = source.quote(claim.formula());
-        return new Exercise.Gap(claim.key(), owner, quote, properties, Finding.of(FindingKind.UNFALSIFIABLE_INVARIANT,
+        return new Exercise.Gap(claim.key(), owner, part, properties, Finding.of(FindingKind.UNFALSIFIABLE_INVARIANT,
                 Place.of(claim.formula().position()), "in " + where + ", " + quote + " seems true whatever the state is"
                         + claim.around().qualifier() + ": no changed copy of a reached state falsifies it (seed " + SEED + ")",
                 "Correct it, or check a model in which it can fail"), true);

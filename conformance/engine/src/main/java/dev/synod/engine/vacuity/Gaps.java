@@ -61,10 +61,11 @@ final class Gaps {
                 Finding.of(point.kind, Place.of(point.position), message + (certain ? "" : ", in " + searched), remedy), certain);
     }
 
-    /** A dead action is accepted for its false guard, so that the acceptance ends if another guard becomes the cause. */
-    private static String part(Point point, List<Point> same) {
-        List<String> guards = same.stream().filter(Point::isOutermostGap).map(each -> each.probe.obstacle().guard).distinct().toList();
-        return point.kind == FindingKind.DEAD_ACTION && guards.size() == 1 ? guards.get(0) : point.part;
+    /** A dead action or branch is accepted for its false guards, so that the acceptance ends if another guard becomes the cause. */
+    private String part(Point point, List<Point> same) {
+        Stream<String> guards = same.stream().filter(Point::isOutermostGap).flatMap(each -> each.probe.obstacle().guards.stream())
+                .map(source::identify);
+        return Stream.concat(Stream.of(point.part), guards).distinct().collect(Collectors.joining(" ")).strip();
     }
 
     private boolean isMissed(Point point) {

@@ -53,6 +53,9 @@ public final class ModelVacuity implements VacuityAnalysis {
     private final Source source;
     private final List<Exercise.Gap> known = new ArrayList<>();
     private final List<Point> points = new ArrayList<>();
+    /** The branches that the constants turn off wherever they occur. */
+    private final List<Point> turnedOff = new ArrayList<>();
+    private final ModelSettings settings;
     /** The points that say that a constraint is false. Here it is a witness that makes a finding. */
     private final List<Point> cuts = new ArrayList<>();
     /** The point that some step changes the state, if the model has steps. No other model's witness counts for it. */
@@ -74,6 +77,8 @@ public final class ModelVacuity implements VacuityAnalysis {
     public ModelVacuity(Model model, Configuration configuration, ModuleSource modules) {
         this.model = model;
         source = new Source(model.engine(), configuration);
+        settings = new ModelSettings(model, configuration);
+        Constants constants = new Constants(model.engine());
         Probe root = Probe.root();
         if (modules.hasJavaOverrides(source.spec) && modules.libraries().refused(source.spec.sources().keySet()).isPresent()) {
             failure = Optional.of("the model has Java operators with side effects");
@@ -85,14 +90,18 @@ public final class ModelVacuity implements VacuityAnalysis {
         model.behaviour().next().forEach(next -> known.addAll(UnusedActions.of(modules.root().spec(), source, next.expr())));
         List<Claim> claims = new ArrayList<>();
         if (!model.behaviour().next().isEmpty() && failure.isEmpty()) {
-            points.addAll(new ActionPoints(model, source, this::checkSize).of(model.behaviour().next().get(0).expr(), root));
+            new ActionPoints(model, source, constants, this::checkSize).of(model.behaviour().next().get(0).expr(), root)
+                    .forEach(point -> (point.probe.isTurnedOff() ? turnedOff : points).add(point));
+            Set<String> on = points.stream().map(point -> point.key).collect(Collectors.toSet());
+            turnedOff.removeIf(point -> on.contains(point.key));
             points.addAll(new PropertyPoints(source, new Vocabulary(model, configuration), root, this::checkSize)
                     .of(model, configuration));
             for (Keyword keyword : List.of(Keyword.INVARIANT, Keyword.PROPERTY)) {
                 for (String name : configuration.names(keyword)) {
                     Expr formula = Model.formula(model.engine(), name);
                     claims.addAll(Claim.of(name, formula, keyword == Keyword.INVARIANT));
-                    properties.put(name, conjuncts(formula).collect(Collectors.toSet()));
+                    properties.put(name, conjuncts(formula).filter(conjunct -> !constants.decide(conjunct, true))
+                            .map(conjunct -> Point.key(conjunct.position(), "conjunct")).collect(Collectors.toSet()));
                 }
             }
             // A model without properties claims nothing, and its check says so.
@@ -100,7 +109,7 @@ public final class ModelVacuity implements VacuityAnalysis {
                 change.add(change(model.behaviour().next().get(0).expr(), root));
             }
         }
-        falsification = new Falsification(model, source, claims);
+        falsification = new Falsification(model, source, new Comparisons(constants), claims);
         if (!model.liveness().isEmpty()) {
             model.constraints().forEach(constraint -> cuts.add(cut(constraint, Probe.Mode.STATE, root)));
             model.actionConstraints().forEach(constraint -> cuts.add(cut(constraint, Probe.Mode.STEP, root)));
@@ -133,14 +142,14 @@ public final class ModelVacuity implements VacuityAnalysis {
                         + (constrained ? " within the constraints" : "") + " changes a variable");
     }
 
-    /** Returns the positions of a property's conjuncts, so that a model which checks {@code A /\ B} counts as one that checks A. */
-    private static Stream<String> conjuncts(Expr property) {
+    /** Returns a property's conjuncts, so that a model which checks {@code A /\ B} counts as one that checks A. */
+    private static Stream<Expr> conjuncts(Expr property) {
         Definition named = property.parts().isEmpty() ? Logic.callee(property) : null;
         if (named != null) {
             return conjuncts(named.body());
         }
         return property.is(Builtin.AND) || property.is(Builtin.ALWAYS) && property.parts().get(0).level().atMost(Level.STATE)
-                ? property.parts().stream().flatMap(ModelVacuity::conjuncts) : Stream.of(Point.key(property.position(), "conjunct"));
+                ? property.parts().stream().flatMap(ModelVacuity::conjuncts) : Stream.of(property);
     }
 
     private Stream<Point> allPoints() {
@@ -250,7 +259,8 @@ public final class ModelVacuity implements VacuityAnalysis {
             allPoints().filter(point -> point.isPending() && !exercised.contains(point.key)).forEach(point -> pending.add(point.key));
         }
         failure.or(witnesses::problem).or(() -> stopped).ifPresent(why -> gaps.add(Exercise.Gap.undecided(source.spec.name(), why)));
-        return new Exercise(gaps.stream().distinct().toList(), exercised, pending, unexamined(exercised), properties);
+        return new Exercise(gaps.stream().distinct().toList(), exercised, pending, unexamined(exercised), properties,
+                new Gaps(source, turnedOff, "").all(), settings.of(Stream.concat(points.stream(), turnedOff.stream()).toList()));
     }
 
     /** Returns the findings about the points without a witness. A sample that was still yielding witnesses gives only notes. */

@@ -30,8 +30,8 @@ final class Probe {
     /** Says why an action is not taken, if this is the first of its probes without a witness. May return an empty text. */
     final Function<Wording, String> reason;
     final List<Probe> children = new ArrayList<>();
-    /** The quoted guard that the reason is about; may be empty. */
-    String guard = "";
+    /** The condition, the set or the constraints that the reason is about. */
+    List<Expr> guards = List.of();
     boolean witnessed;
     /** Whether a complete search has found no witness. */
     boolean refuted;
@@ -49,6 +49,18 @@ final class Probe {
         Probe root = new Probe(null, Mode.STATE, Logic.TRUE, wording -> "");
         root.witnessed = true;
         return root;
+    }
+
+    /** Returns a probe for what the constants turn off by a condition. It is never evaluated. */
+    static Probe turnedOff(Expr condition, Function<Wording, String> why) {
+        Probe off = new Probe(null, Mode.STATE, Logic.not(Logic.TRUE), why);
+        off.guards = List.of(condition);
+        off.refuted = true;
+        return off;
+    }
+
+    boolean isTurnedOff() {
+        return parent == null ? refuted : parent.isTurnedOff();
     }
 
     Probe child(Mode where, Expr stronger) {

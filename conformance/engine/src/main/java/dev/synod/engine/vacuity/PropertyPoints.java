@@ -312,7 +312,7 @@ final class PropertyPoints {
             Point point = point(FindingKind.ABSENT_VALUE, comparison, "value " + operand.position(), match, at,
                     wording -> "the value " + source.quote(operand) + wording.isNever("matched") + " in " + source.quote(comparison)
                             + qualifier(at));
-            point.part = source.quote(operand) + " " + point.part;
+            point.part = source.identify(operand) + " " + point.part;
             point.hint = foreign.map(vocabulary::hint).orElse("");
         }
     }
@@ -340,7 +340,7 @@ final class PropertyPoints {
         point.enclosing = at.enclosing();
         point.usage = property + (call == null ? "" : ", through " + source.quote(call));
         point.property = property;
-        point.part = source.quote(part) + (call == null ? "" : " " + source.quote(call));
+        point.part = source.identify(part) + (call == null ? "" : " " + source.identify(call));
         points.add(point);
         return point;
     }

@@ -10,10 +10,12 @@ import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.tlc.TlaSource;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.zip.CRC32;
 import org.jspecify.annotations.NullMarked;
 
 /** Quotes the text of a model, and knows the definitions that the model uses. */
@@ -36,8 +38,23 @@ final class Source {
         formulas.forEach(formula -> Exprs.reach(formula, used, part -> { }));
     }
 
+    /** Quotes an expression for an acceptance. A hash stands for the rest of a long text, so that any change ends the acceptance. */
+    String identify(Expr expr) {
+        String text = text(expr).replace('`', '\'');
+        if (text.length() <= LONGEST_QUOTE) {
+            return "`" + text + "`";
+        }
+        CRC32 hash = new CRC32();
+        hash.update(text.getBytes(StandardCharsets.UTF_8));
+        return "`%s ... %08x`".formatted(text.substring(0, LONGEST_QUOTE).strip(), hash.getValue());
+    }
+
+    private String text(Expr expr) {
+        return TlaSource.withoutComments(spec.text(expr.position())).strip().replaceAll("\\s+", " ");
+    }
+
     String quote(Expr expr) {
-        String text = TlaSource.withoutComments(spec.text(expr.position())).strip().replaceAll("\\s+", " ");
+        String text = text(expr);
         return "`" + (text.length() <= LONGEST_QUOTE ? text : text.substring(0, LONGEST_QUOTE).strip() + " ...") + "`";
     }
 

@@ -4,6 +4,7 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import java.util.ArrayList;
@@ -68,6 +69,12 @@ record Surroundings(List<Layer> layers) {
             }
         }
         return Optional.of(new Surroundings(kept));
+    }
+
+    /** Returns the conjuncts of the conditions. */
+    List<Expr> conditions() {
+        return layers.stream().filter(Before.class::isInstance).map(layer -> Logic.unfolded(((Before) layer).condition()))
+                .flatMap(condition -> Exprs.conjuncts(condition).stream()).map(Logic::unfolded).toList();
     }
 
     Surroundings withoutStateConditions() {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each row is a model with a seeded fault, or a sound one that looks similar. Both searches must give exactly its findings. */
 class ModelVacuityTest {
@@ -111,7 +112,13 @@ class ModelVacuityTest {
             P == Cardinality({n \\in 1..2 : n <= x}) <= 2 ; seems true
             P == \\E m, n \\in 1..2 : x + m = x + n ; seems true
             P == Len(SelectSeq(<<x, x>>, LAMBDA n : n > 1)) >= 0 ; seems true
-            Same(u, v) == u = u | P == Same(x, s) ; in Same (used by P)
+            Same(u, v) == u = u | P == Same(x, s) ; in Same (used by P, through `Same(x, s)`)
+            Same(u, v) == u = v | P == Same(x, x % 4) /\\ Same(x, x) ; through `Same(x, x)`
+            Low == x < 5 | P == Low /\\ (x < 2 => Low) ; in Low (used by P)
+            P == Cardinality({n \\in 1..2 : n <= x}) # 3 ; seems true
+            P == 10 >= Cardinality({n \\in 1..2 : n <= x}) ; seems true
+            P == Cardinality({n \\in 1..20 : n <= x}) # 20 ;
+            P == \\A n \\in 1..x : s = "busy" => s # "idle" ; `s # "idle"` seems true
             P == x < 1000000 /\\ x \\in Nat /\\ s \\in STRING /\\ IsFiniteSet({x}) ;
             P == (s = "idle" \\/ s = "busy") /\\ (x = 0) = (s = "idle") ;
             P == x * x * x # 1860867 ;
@@ -120,6 +127,14 @@ class ModelVacuityTest {
             """)
     void invariantsThatCannotFail(String definitions, String expected) throws Exception {
         assertFindings(COUNTER + "Next == Step | " + definitions, "INVARIANT P", expected);
+    }
+
+    @Tag("sweep")
+    @ParameterizedTest
+    @ValueSource(strings = {"Len(q) \\in 0..255", "Len(q) + 1000 > 2 * Len(q)", "Len(q) \\div 1024 = 0", "\\E n \\in 0..999 : Len(q) = n"})
+    void aDistantBoundCanFail(String invariant) throws Exception {
+        assertThat(load("CONSTANTS a, b | VARIABLE q | Init == q = <<>> | Next == q' = <<1>> | P == " + invariant, "INVARIANT P")
+                .explore(AMPLE).gaps()).isEmpty();
     }
 
     @Test

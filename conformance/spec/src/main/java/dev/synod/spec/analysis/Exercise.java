@@ -16,11 +16,13 @@ import org.jspecify.annotations.NullMarked;
  * @param exercised  the keys that have a witness
  * @param pending    the keys for which a longer search may still find one
  * @param unexamined the definitions that may have findings which this model does not show, for example because it does not use them
- * @param properties the positions of the conjuncts of each invariant and property, which identify them across models
+ * @param properties the positions of the conjuncts of each invariant and property, which identify them across models; without
+ *                   those that the constants make true
+ * @param turnedOff  the branches that the constants turn off, which are findings only if another passing model takes them
  */
 @NullMarked
 public record Exercise(List<Gap> gaps, Set<String> exercised, Set<String> pending, Set<String> unexamined,
-        Map<String, Set<String>> properties) {
+        Map<String, Set<String>> properties, List<Gap> turnedOff, Settings settings) {
 
     /** The last word of an action's key. */
     public static final String ACTION = "action";
@@ -66,11 +68,12 @@ public record Exercise(List<Gap> gaps, Set<String> exercised, Set<String> pendin
         pending = Set.copyOf(pending);
         unexamined = Set.copyOf(unexamined);
         properties = Map.copyOf(properties);
+        turnedOff = List.copyOf(turnedOff);
     }
 
     /** Returns this result with other findings. */
     public Exercise with(List<Gap> others) {
-        return new Exercise(others, exercised, pending, unexamined, properties);
+        return new Exercise(others, exercised, pending, unexamined, properties, turnedOff, settings);
     }
 
     /** Returns whether a key names an action or a branch. */
@@ -80,6 +83,6 @@ public record Exercise(List<Gap> gaps, Set<String> exercised, Set<String> pendin
 
     /** Returns the result for a model that cannot be analyzed. */
     public static Exercise undecided(String module, String reason) {
-        return new Exercise(List.of(Gap.undecided(module, reason)), Set.of(), Set.of(), Set.of(), Map.of());
+        return new Exercise(List.of(Gap.undecided(module, reason)), Set.of(), Set.of(), Set.of(), Map.of(), List.of(), Settings.NONE);
     }
 }

@@ -156,7 +156,7 @@ public final class Vacuity {
                 }));
             }
             if (forSteps) {
-                union.includeSteps(run.member(failed.getValue()));
+                union.includeSteps(run.member(failed.getValue()), violated);
             }
             if (forProperty) {
                 union.includeViolation(run.member(failed.getValue()), violated.get(0));

@@ -186,6 +186,7 @@ final class VacuityRun {
     Union.Member member(CheckedModel checked) {
         Exercise known = Objects.requireNonNull(exercise);
         List<Exercise.Gap> gaps = new ArrayList<>(known.gaps());
+        gaps.addAll(known.turnedOff());
         checked.warnings().stream().filter(finding -> Acceptance.OF_CHECKS.contains(finding.kind()))
                 .forEach(finding -> gaps.add(Exercise.Gap.of(given.moduleName(), finding)));
         return new Union.Member(files(), known.with(gaps));

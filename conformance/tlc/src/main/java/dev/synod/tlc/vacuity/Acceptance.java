@@ -56,7 +56,8 @@ public record Acceptance(Path file, Place place, FindingKind kind, String subjec
         for (int i = 0; i < lines.size(); i++) {
             Matcher mark = MARK.matcher(lines.get(i));
             while (mark.find()) {
-                parse(file, new Place(name, i + 1, mark.start() + 1), mark.group(1), malformed).ifPresent(found::add);
+                Place.End end = new Place.End(i + 1, mark.start(1) + mark.group(1).stripTrailing().length());
+                parse(file, new Place(name, i + 1, mark.start() + 1, end), mark.group(1), malformed).ifPresent(found::add);
             }
         }
         return found;
@@ -82,9 +83,16 @@ public record Acceptance(Path file, Place place, FindingKind kind, String subjec
         return file.toString().endsWith(".tla");
     }
 
-    /** Returns whether this may be meant for a finding. Only a complete search knows which guard keeps an action from being taken. */
+    /** Returns whether this may be meant for a finding. Only a complete search knows which guard keeps a step from being taken. */
     boolean fits(Exercise.Gap gap) {
-        return gap.finding().kind() == kind && gap.subject().equals(subject)
-                && (part.isEmpty() || part.equals(gap.part()) || kind == FindingKind.DEAD_ACTION && !gap.certain());
+        return gap.finding().kind() == kind && gap.subject().equals(subject) && (part.isEmpty() || quotes(gap));
+    }
+
+    private boolean quotes(Exercise.Gap gap) {
+        if (kind == FindingKind.DEAD_BRANCH) {
+            String branch = part.substring(0, part.indexOf('`', 1) + 1);
+            return gap.certain() && !part.equals(branch) ? part.equals(gap.part()) : gap.part().startsWith(branch);
+        }
+        return part.equals(gap.part()) || kind == FindingKind.DEAD_ACTION && !gap.certain();
     }
 }

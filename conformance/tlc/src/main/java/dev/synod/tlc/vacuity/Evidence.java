@@ -2,11 +2,14 @@ package dev.synod.tlc.vacuity;
 
 import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.analysis.Exercise.Gap;
+import dev.synod.spec.analysis.Settings;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** What some models have exercised. An action or branch counts only for the properties of the model that takes it. */
@@ -14,20 +17,42 @@ import org.jspecify.annotations.NullMarked;
 final class Evidence {
     /** For each qualified key with a witness, the conjuncts that the models with one have checked. */
     private final Map<String, Set<String>> checkedWith = new HashMap<>();
-    /** The keys of the steps that a failing model takes. They are its seeded bug, which no property is meant to survive. */
-    private final Set<String> faultySteps = new HashSet<>();
+    private final Set<String> checkedAnywhere = new HashSet<>();
+    private final Map<ModelFiles, Settings> passing = new HashMap<>();
+    private final List<FailingModel> failing = new ArrayList<>();
     /** For each conjunct of a violated property, the keys that the violating model certainly leaves unexercised. */
     private final Map<String, Set<String>> violated = new HashMap<>();
 
     /** Adds a model that has passed. */
     void add(ModelFiles files, Exercise exercise) {
         List<String> checked = exercise.properties().keySet().stream().flatMap(name -> conjuncts(files, exercise, name).stream()).toList();
+        checkedAnywhere.addAll(checked);
+        passing.put(files, exercise.settings());
         exercise.exercised().forEach(key -> checkedWith.computeIfAbsent(files.qualified(key), unused -> new HashSet<>()).addAll(checked));
     }
 
-    /** Adds the steps of a model that fails as expected. */
-    void addSteps(ModelFiles files, Exercise exercise) {
-        exercise.exercised().stream().filter(Exercise::isOfStep).forEach(key -> faultySteps.add(files.qualified(key)));
+    /** Adds the steps of a model that fails as expected. If no passing model checks what it violates, it only shows reachability. */
+    void addSteps(ModelFiles files, Exercise exercise, List<String> properties) {
+        List<String> conjuncts = properties.stream().flatMap(name -> conjuncts(files, exercise, name).stream()).toList();
+        if (conjuncts.isEmpty() || conjuncts.stream().anyMatch(checkedAnywhere::contains)) {
+            failing.add(new FailingModel(files, exercise, conjuncts));
+        }
+    }
+
+    /** Returns the failing models whose seeded bug is a step that a model does not take. */
+    private Stream<FailingModel> failingBy(ModelFiles files, Exercise exercise, String key) {
+        return failing.stream().filter(model -> Exercise.isOfStep(key) && model.takes(files, key))
+                .filter(model -> model.failsBy(key, exercise.settings(), settingsOfModule(files, key), hasWitness(files, key)));
+    }
+
+    private List<Settings> settingsOfModule(ModelFiles files, String key) {
+        return passing.entrySet().stream().filter(model -> model.getKey().qualified(key).equals(files.qualified(key)))
+                .map(Map.Entry::getValue).toList();
+    }
+
+    /** Returns whether a passing model has exercised a key. */
+    boolean hasWitness(ModelFiles files, String key) {
+        return checkedWith.containsKey(files.qualified(key));
     }
 
     /** Adds that a model violates a property, which is then vacuous only in the parts that this model does not exercise either. */
@@ -43,8 +68,7 @@ final class Evidence {
 
     /** Returns whether a model needs no witness of its own for a key. */
     boolean covers(ModelFiles files, Exercise exercise, String key) {
-        String qualified = files.qualified(key);
-        return faultySteps.contains(qualified) || checkedWith.containsKey(qualified) && unchecked(files, exercise, key).isEmpty();
+        return hasWitness(files, key) ? unchecked(files, exercise, key).isEmpty() : failingBy(files, exercise, key).findAny().isPresent();
     }
 
     /** Returns whether other models make up for a finding. */
@@ -56,8 +80,12 @@ final class Evidence {
 
     /** Returns the properties of a model that are not checked where a step is taken; none if no model takes it. */
     List<String> unchecked(ModelFiles files, Exercise exercise, String key) {
-        Set<String> checked = checkedWith.get(files.qualified(key));
-        return checked == null || !Exercise.isOfStep(key) ? List.of() : exercise.properties().keySet().stream()
+        if (!hasWitness(files, key) || !Exercise.isOfStep(key)) {
+            return List.of();
+        }
+        Set<String> checked = new HashSet<>(checkedWith.getOrDefault(files.qualified(key), Set.of()));
+        failingBy(files, exercise, key).forEach(model -> checked.addAll(model.violated()));
+        return exercise.properties().keySet().stream()
                 .filter(name -> !checked.containsAll(conjuncts(files, exercise, name))).sorted().toList();
     }
 }

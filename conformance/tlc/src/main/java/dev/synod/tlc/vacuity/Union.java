@@ -52,8 +52,8 @@ public final class Union {
     }
 
     /** Adds the actions and branches that a failing model takes. */
-    public void includeSteps(Member failing) {
-        all.addSteps(failing.files(), failing.exercise());
+    public void includeSteps(Member failing, List<String> violated) {
+        all.addSteps(failing.files(), failing.exercise(), violated);
     }
 
     /** Adds that a failing model violates a property. */
@@ -65,7 +65,13 @@ public final class Union {
     public boolean lacks(ModelFiles files, Predicate<Gap> test) {
         return members.stream().anyMatch(member -> member.exercise().gaps().stream()
                 .filter(gap -> test.test(gap) && files.shares(gap.finding(), member.files()))
-                .anyMatch(gap -> !all.covers(member.files(), member.exercise(), gap) && !isSurelyAccepted(member, gap)));
+                .anyMatch(gap -> isOpen(member, gap) && !isSurelyAccepted(member, gap)));
+    }
+
+    /** A branch that the constants of every passing model turn off is off on purpose. */
+    private boolean isOpen(Member member, Gap gap) {
+        return (!member.exercise().turnedOff().contains(gap) || all.hasWitness(member.files(), gap.key()))
+                && !all.covers(member.files(), member.exercise(), gap);
     }
 
     /** Returns whether a finding is about an action or branch that is not taken. */
@@ -130,7 +136,7 @@ public final class Union {
         Finding found = gap.finding();
         List<String> unchecked = all.unchecked(member.files(), member.exercise(), gap.key());
         return unchecked.isEmpty() ? found : new Finding(found.kind(), found.severity(), found.place(),
-                found.message() + "; no model that takes it checks " + String.join(", ", unchecked), found.remedy());
+                found.message() + "; no passing model that takes it checks " + String.join(", ", unchecked), found.remedy());
     }
 
     /** Returns whether another model, whose search ended early, may well exercise what a finding is about. */
@@ -173,7 +179,7 @@ public final class Union {
     private List<Gap> remaining(Member member) throws IOException {
         List<Gap> gaps = new ArrayList<>();
         for (Gap gap : member.exercise().gaps()) {
-            if (!all.covers(member.files(), member.exercise(), gap) && !isUsedElsewhere(gap, member)) {
+            if (isOpen(member, gap) && !isUsedElsewhere(gap, member)) {
                 gaps.add(gap);
             }
         }
