@@ -123,14 +123,13 @@ public final class Backends {
             return false;
         }
         if (!unsorted && leaf.goal().level() == Level.TEMPORAL
-                && Deadline.within(time.dividedBy(2), () -> Invariance.prove(proof, time.dividedBy(8), early.isLacking())
+                && Deadline.within(time.dividedBy(2), () -> Invariance.prove(proof, time.dividedBy(8))
                         || !leaf.citesTemporalLogic() && TemporalInstances.prove(proof), false)) {
             return false;
         }
         // The sorted encoding takes the leaf from the caller's proof, and so nothing from a search.
-        boolean bySorts = !unsorted && portfolio.sorted()
-                && Deadline.within(early.capped(time.dividedBy(6)),
-                        () -> sorted.decides(cited.leaf(), AddedFacts::holdForSampledValues), false);
+        boolean bySorts = !unsorted && portfolio.sorted() && (!search.isUnprovable() || sorted.interpretsMore(leaf))
+                && Deadline.within(time.dividedBy(6), () -> sorted.decides(cited.leaf(), AddedFacts::holdForSampledValues), false);
         // What the sorted encoding has proved is unconfirmed unless the kernel proves it too.
         if (folding && !proof.isProved() && !fewer.isEmpty()) {
             Duration reserved = time.dividedBy(6);
@@ -139,9 +138,7 @@ public final class Backends {
                 ProofCache.add(folded);
             }
         }
-        if (!early.isLacking()) {
-            Deadline.within(time, search::prove, false);
-        }
+        Deadline.within(time, search::prove, false);
         finished.put(leaf.position() + leaf.what(), search.isSaturated());
         if (scripts != null) {
             scripts.accept(Deadline.unlimited(proof::scripts));

@@ -11,16 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shortens the search on a leaf that has a slip. Two questions are asked, each once, and their time is not taken from the search: whether
- * a counterexample shows that the leaf does not follow, and, if the solver is stuck, whether the leaf lacks a fact that no longer search
- * can replace.
+ * a counterexample shows that the leaf does not follow, and, if the solver is stuck, whether the leaf lacks a citation. Only the first
+ * can end the search: a leaf that follows with a further fact may also follow without it.
  */
 @NullMarked
 public final class EarlyEnd {
     private static final int ROUNDS = 2;
     private static final Duration SHORT = Duration.ofMillis(500);
     private static final Duration LONG = Duration.ofSeconds(2);
-    /** A missing citation does not show that the leaf is unprovable, so a limit above this one gets the whole search. */
-    private static final Duration USUAL_LIMIT = Duration.ofSeconds(10);
 
     private final @Nullable Diagnosis diagnosis;
     private final Duration limit;
@@ -55,16 +53,11 @@ public final class EarlyEnd {
             askedForCounterexample = true;
             ended = Deadline.aside(() -> leaf.isUnprovable(time));
         }
-        if (!ended && !askedForCitation && search.isStuck() && limit.compareTo(USUAL_LIMIT) <= 0) {
+        if (!ended && !askedForCitation && search.isStuck()) {
             askedForCitation = true;
             lacking = Deadline.aside(() -> leaf.lacksACitation(time, search.isGround()));
         }
-        return ended || lacking;
-    }
-
-    /** Returns the time for a search that never says that it is stuck. */
-    Duration capped(Duration time) {
-        return lacking ? Collections.min(List.of(time, SHORT)) : time;
+        return ended;
     }
 
     /** Returns whether no search can succeed. */
@@ -72,7 +65,7 @@ public final class EarlyEnd {
         return ended;
     }
 
-    /** Returns whether the other searches are still to be tried, but none that is stuck is to go on. */
+    /** Returns whether the leaf is likely to be true, so that a longer search for a counterexample is not worth its time. */
     boolean isLacking() {
         return lacking;
     }

@@ -1,7 +1,9 @@
 package dev.synod.prove.entailment;
 
+import dev.synod.prove.encoding.Counting;
 import dev.synod.prove.encoding.sorted.Constructs;
 import dev.synod.prove.encoding.sorted.Evaluator;
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.Val;
 import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Op;
@@ -24,17 +26,25 @@ import org.jspecify.annotations.Nullable;
 /** Gives leaves to the sorted encoding, which proves some that the one-sorted encoding does not. */
 @NullMarked
 public final class Sorted {
+    private final FlatModule module;
     private final ResolvedSpec spec;
     private final Entailment entailment;
 
     public Sorted(Translation.Settings settings) {
-        spec = settings.specification().resolved();
+        module = settings.specification();
+        spec = module.resolved();
         entailment = new Entailment(settings);
     }
 
     /** Returns the text of all modules. */
     public String sources() {
         return spec.sources().toString();
+    }
+
+    /** Returns whether a leaf has an operator, such as one of Bags, that this encoding knows and the one-sorted encoding does not. */
+    public boolean interpretsMore(Leaf leaf) {
+        return leaf.formulas().stream().map(leaf::expand).anyMatch(formula -> formula.has(part -> part.is(Op.CALL)
+                && !Counting.isCounting(part) && part.name().symbol() instanceof Definition called && module.isAlwaysKnown(called)));
     }
 
     /** Returns whether a leaf follows, by translations that pass a test and have only the listed {@link Constructs}. */

@@ -65,7 +65,7 @@ public final class Diagnosis {
     private Refuter.@Nullable Refutation early;
     /** Whether the leaf is known to follow from its facts, with further definitions. */
     private boolean valid;
-    /** Whether the search has ended early for lack of a citation. */
+    /** Whether a missing citation explains a failure. */
     private boolean lacking;
     /** A repair that was found while the search was under way. */
     private Repairs.@Nullable Repair citation;

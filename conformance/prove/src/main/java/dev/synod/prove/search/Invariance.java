@@ -33,12 +33,8 @@ public final class Invariance {
     private Invariance() {
     }
 
-    /**
-     * Tries to complete a proof, with a limit for each premise, and returns whether that has succeeded.
-     *
-     * @param brief whether to give up a premise as soon as the solver is stuck
-     */
-    public static boolean prove(LeafProof proof, Duration each, boolean brief) {
+    /** Tries to complete a proof, with a limit for each premise, and returns whether that has succeeded. */
+    public static boolean prove(LeafProof proof, Duration each) {
         Leaf leaf = proof.leaf();
         UnaryOperator<Term> expanded = term -> Leaf.expand(term, name -> name.level() == Level.TEMPORAL && leaf.isUsable(name));
         List<Term> given = new ArrayList<>();
@@ -56,10 +52,7 @@ public final class Invariance {
         Term initial = Terms.of(Op.AND, premises.stream().filter(premise -> premise.level().atMost(Level.STATE)).toList());
         Term steps = Terms.of(Op.AND, boxed(premises, Level.ACTION));
         List<LeafProof> lemmas = new ArrayList<>();
-        Predicate<LeafProof> provable = lemma -> Deadline.within(each, () -> {
-            Search search = new Search(lemma);
-            return search.prove(() -> brief && search.isStuck());
-        }, false);
+        Predicate<LeafProof> provable = lemma -> Deadline.within(each, () -> new Search(lemma).prove(), false);
         Predicate<Term> holds = formula -> {
             LeafProof lemma = proof.lemma(formula);
             return provable.test(lemma) && lemmas.add(lemma);

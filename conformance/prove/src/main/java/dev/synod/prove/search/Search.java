@@ -85,6 +85,8 @@ public final class Search {
         private final List<Attempt> attempts;
         private final List<Attempt> all;
         private @Nullable List<Task> parts;
+        private boolean soughtCountermodel;
+        private boolean unprovable;
 
         Task(Goal goal, List<Attempt> attempts) {
             this.goal = goal;
@@ -94,6 +96,10 @@ public final class Search {
 
         boolean isExhausted() {
             return !goal.isProved() && parts != null && (parts.isEmpty() ? attempts.isEmpty() : parts.stream().anyMatch(Task::isExhausted));
+        }
+
+        boolean isUnprovable() {
+            return unprovable || parts != null && parts.stream().anyMatch(Task::isUnprovable);
         }
 
         boolean isSaturated() {
@@ -116,9 +122,20 @@ public final class Search {
             }
             if (parts.isEmpty()) {
                 untried.forEach(attempt -> run(attempt, slice));
+                giveUpIfUnprovable();
                 return goal.isProved();
             }
             return parts.stream().allMatch(part -> part.prove(slice));
+        }
+
+        private void giveUpIfUnprovable() {
+            if (!soughtCountermodel && !goal.isProved()) {
+                soughtCountermodel = true;
+                unprovable = Deadline.aside(() -> Countermodels.exist(goal.facts(), goal.conclusion()));
+                if (unprovable) {
+                    attempts.clear();
+                }
+            }
         }
 
         /** No trigger matches the unknown factor of a product, so the solver is given the likely ones. */
@@ -305,10 +322,19 @@ public final class Search {
 
     /**
      * Returns whether the search is saturated, and the search for a model has failed too: in two rounds, or in one if there is no
-     * quantifier to instantiate.
+     * quantifier to instantiate or nothing left to try.
      */
     public boolean isStuck() {
-        return isSaturated() && (isGround() || slice.compareTo(FIRST.multipliedBy(GROWTH)) > 0);
+        return isSaturated() && (isGround() || isExhausted() || slice.compareTo(FIRST.multipliedBy(GROWTH)) > 0);
+    }
+
+    /** Returns whether each first-order form of the leaf is known to be false for some meaning of its uninterpreted names. */
+    public boolean isUnprovable() {
+        return !alternatives.isEmpty() && alternatives.stream().allMatch(Task::isUnprovable);
+    }
+
+    private boolean isExhausted() {
+        return alternatives.stream().allMatch(Task::isExhausted);
     }
 
     /** Returns whether no fact and no goal has a bound variable. */
@@ -324,7 +350,7 @@ public final class Search {
 
     /** Searches likewise, and asks after each round that fails whether to stop. */
     public boolean prove(BooleanSupplier stop) {
-        while (!proof.isProved() && !attempts.isEmpty() && !alternatives.stream().allMatch(Task::isExhausted)
+        while (!proof.isProved() && !attempts.isEmpty() && !isExhausted()
                 && alternatives.stream().noneMatch(task -> task.prove(slice))) {
             slice = slice.multipliedBy(GROWTH);
             if (stop.getAsBoolean()) {

@@ -110,12 +110,19 @@ class SlipsTest {
                 LEMMA Start == Init => Inv BY DEF Init, Inv
                 LEMMA Step == Inv /\\ [Next]_x => Inv' BY DEF Inv, Next
                 THEOREM\s""" + theorem);
-        CheckedProof proof = new ProofChecker(new ModuleProofs.Settings(null, Duration.ofHours(1), LIMIT, null))
-                .check(module, List.of(), each -> { }, session);
+        CheckedProof proof = check(module, Duration.ofHours(1));
 
         CheckedLeaf leaf = proof.theorems().get(2).leaves().get(0);
         assertThat(leaf.story()).contains(advice);
         assertThat(session.edit(leaf.place())).isPresent();
+    }
+
+    /** The kernel's goal has a countermodel, because the operators of Bags are opaque in it, and BagsTheorems is not in scope. */
+    @Test
+    @Tag("sweep")
+    void aLeafThatOnlyAnotherEncodingAcceptsIsNotGivenUp() throws IOException {
+        assertThat(check(module("EXTENDS Integers, Bags THEOREM CopiesIn(1, SetToBag({1})) = 1 OBVIOUS"), LIMIT).verdict())
+                .isEqualTo(ProofVerdict.PROVED);
     }
 
     @Test

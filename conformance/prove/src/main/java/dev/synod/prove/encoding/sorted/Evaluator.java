@@ -971,8 +971,7 @@ public final class Evaluator implements StandardModules.Operands {
     }
 
     private boolean isHidden(Definition definition) {
-        return definition.kind() != Definition.Kind.THEOREM && definition.kind() != Definition.Kind.ASSUMPTION
-                && !specification.isStandard(definition) && hides.test(definition);
+        return !specification.isAlwaysKnown(definition) && hides.test(definition);
     }
 
     /** Returns the value of an operator whose definition may not be used: some value, the same for the same arguments. */

@@ -143,6 +143,11 @@ public final class FlatModule {
         return definition.source().builtIn() && syntax.standard().contains(definition.source().module());
     }
 
+    /** Returns whether the encoding may use the meaning of a definition that a proof does not unfold. */
+    public boolean isAlwaysKnown(Definition definition) {
+        return definition.kind() == Definition.Kind.THEOREM || definition.kind() == Definition.Kind.ASSUMPTION || isStandard(definition);
+    }
+
     /** Returns the symbol that has a name here; null if there is none. */
     synchronized @Nullable Symbol symbol(String name) {
         return symbols.get(name);
