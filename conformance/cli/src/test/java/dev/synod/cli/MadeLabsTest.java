@@ -112,6 +112,42 @@ class MadeLabsTest {
 
     @Test
     @Tag("sweep")
+    void aProofLabAssumesOnlyProvedLemmas() throws Exception {
+        Path specs = folder.resolve("own");
+        OutputFile.writeString(specs.resolve("steps/Steps.cfg"), "SPECIFICATION Spec CONSTANT K = 0");
+        OutputFile.writeString(specs.resolve("steps/Steps.tla"), """
+                ---- MODULE Steps ----
+                EXTENDS Integers
+                CONSTANT K
+                ASSUME Whole == K \\in Int
+                LEMMA Square == K * K \\in Nat BY Whole
+                VARIABLE x
+                Spec == x = 0 /\\ [][x' = x + K * K]_x
+                ====
+                """);
+        String proof = """
+                ---- MODULE Steps_proof ----
+                EXTENDS Steps
+                LEMMA Grows == ASSUME NEW n \\in Nat
+                               PROVE  n + %s \\in Nat
+                  BY Whole
+                USE Grows, Square
+                Invariant == x \\in Nat
+                THEOREM Spec => [](x >= 0)
+                ====
+                """;
+        Path module = OutputFile.writeString(specs.resolve("steps/Steps_proof.tla"), proof.formatted("K"));
+        Subject subject = Subject.of("steps", specs);
+        assertThatThrownBy(() -> ProveLab.of(subject)).isInstanceOf(UnusableInputException.class)
+                .hasMessageContaining("no proof of the lemma Grows");
+
+        OutputFile.writeString(module, proof.formatted("1"));
+        assertThat(Lab.texts(written(ProveLab.of(subject), subject, "prove").starter()).get("specs/steps/LabClaims.tla"))
+                .contains("ASSUME K * K \\in Nat\n", "ASSUME Grows == \\A n \\in Nat : n + 1 \\in Nat\n").doesNotContain("PROVE", "BY");
+    }
+
+    @Test
+    @Tag("sweep")
     void theModulesOfAProofLabHideNoSharedModule() throws Exception {
         Subject subject = Subject.of("ricart-agrawala", SPECS);
         Lab lab = written(ProveLab.of(subject), subject, "prove");

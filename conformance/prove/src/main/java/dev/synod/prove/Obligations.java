@@ -1,9 +1,14 @@
 package dev.synod.prove;
 
+import dev.synod.prove.encoding.sorted.FlatModule;
+import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
+import dev.synod.tlc.UnusableInputException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
@@ -23,6 +28,22 @@ public final class Obligations {
     /** Does what {@link Prover#refute} does. */
     public static InductionResult refute(Prover prover, Path module, List<Path> library) {
         return prover.refutation(module, library);
+    }
+
+    /**
+     * Has the kernel check the lemmas about constants in an automatic proof, and returns the formulas of the cited ones by their names.
+     *
+     * @throws UnusableInputException if a lemma is not proved
+     */
+    public static Map<String, String> provedLemmas(Path module, List<Path> library) {
+        FlatModule specification = FlatModule.read(module, library, Map.of());
+        new Prover().lemmas(specification, module, library, each -> { }).firstFailure().ifPresent(open -> {
+            throw new UnusableInputException(module.toString(), "no proof of " + open.name(), "lemmas that the kernel confirms",
+                    "run synod prove on this module to see why, and correct the lemma or its proof");
+        });
+        Map<String, String> formulas = new LinkedHashMap<>();
+        ProofModule.cited(specification).forEach(lemma -> formulas.put(lemma.name(), ProofModule.name(lemma.statement())));
+        return formulas;
     }
 
     /** Returns the released form of a result. */

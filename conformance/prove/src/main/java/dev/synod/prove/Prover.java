@@ -8,6 +8,7 @@ import dev.synod.prove.instance.OwnModels;
 import dev.synod.prove.instance.ProofChecks;
 import dev.synod.prove.obligations.IgnoredModules;
 import dev.synod.prove.obligations.induction.FiniteSets;
+import dev.synod.prove.obligations.induction.IgnoredCitations;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.reports.induction.Exporting;
@@ -151,14 +152,14 @@ public final class Prover {
 
     InductionResult proof(Path module, List<Path> library, boolean refuting, Consumer<Judgement> each) {
         FlatModule specification = FlatModule.read(module, library, replaced);
-        List<Finding> findings = ProofChecks.of(specification.resolved(), module, library, false);
+        List<Finding> findings = findings(specification, module, library);
         List<Judgement> refused = findings.stream().filter(Finding::refuses)
                 .map(error -> Judgement.unknown("the checks of the module", error.toString())).toList();
         if (!refused.isEmpty()) {
             refused.forEach(each);
             return InductionResult.of(specification.root(), refused);
         }
-        InductionResult lemmas = new LemmaProofs(specification, module, library, cache, limit).check(each);
+        InductionResult lemmas = lemmas(specification, module, library, each);
         if (!lemmas.isProved()) {
             return lemmas.withRests(List.of()).afterFindings(findings);
         }
@@ -169,6 +170,15 @@ public final class Prover {
         List<Finding> failing = refuting && result.isProved() && replaced.isEmpty() && without.isEmpty()
                 ? OwnModels.failures(specification.resolved(), module, library) : List.of();
         return result.plusRests(ignored).afterFindings(failing).afterFindings(findings);
+    }
+
+    private List<Finding> findings(FlatModule specification, Path module, List<Path> library) {
+        return Stream.concat(ProofChecks.of(specification.resolved(), module, library, false).stream(),
+                IgnoredCitations.of(specification, invariant).stream()).toList();
+    }
+
+    InductionResult lemmas(FlatModule specification, Path module, List<Path> library, Consumer<Judgement> each) {
+        return new LemmaProofs(specification, module, library, cache, limit).check(each);
     }
 
     /** Reads a module for a question that has no verdict "unknown" to give. */
@@ -274,7 +284,7 @@ public final class Prover {
         InductionResult result = refuting(specification, module, library, (refuting, induction) -> refuting.refute(),
                 induction -> Refuting.result(specification,
                         new KernelInduction(induction, invariant, sizes, module, library, limit.multipliedBy(LONG)).counterexample()));
-        return result.afterFindings(ProofChecks.of(specification.resolved(), module, library, false));
+        return result.afterFindings(findings(specification, module, library));
     }
 
     /**
@@ -430,8 +440,8 @@ public final class Prover {
     public Suggestion suggest(Path module, List<Path> library, Consumer<String> why) {
         try {
             FlatModule specification = checked(module, library, Map.of());
-            ProofChecks.of(specification.resolved(), module, library, false).forEach(warning -> why.accept(warning.toString()));
-            if (!new LemmaProofs(specification, module, library, cache, limit).check(lemma -> lemma.story().forEach(why)).isProved()) {
+            findings(specification, module, library).forEach(warning -> why.accept(warning.toString()));
+            if (!lemmas(specification, module, library, lemma -> lemma.story().forEach(why)).isProved()) {
                 return new Suggestion(List.of(), 0, 0, List.of(), Optional.empty());
             }
             return new Suggesting(specification, module, library, limit, why).suggest(invariant, without);

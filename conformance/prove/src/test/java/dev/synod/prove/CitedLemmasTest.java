@@ -67,6 +67,22 @@ class CitedLemmasTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
+            ASSUME K \\in Int PROVE Step \\in Nat;                                  true
+            ASSUME NEW n \\in Int, NEW m \\in {n}, m = K PROVE Step \\in Nat;        true
+            ASSUME NEW n \\in {} PROVE FALSE;                                      false
+            ASSUME NEW n \\in Nat, ASSUME NEW m \\in Nat PROVE m < n PROVE FALSE;   false
+            """)
+    void aLemmaWithHypothesesGivesItsConclusionOnlyUnderThem(String lemma, boolean helps) throws IOException {
+        String theorem = helps ? THEOREM : THEOREM.replace("x \\in Nat", "x = 0");
+        ProofResult result = prove(new Prover().kernelOnly(),
+                module("Steps_proof", "EXTENDS Steps\nLEMMA Grows == " + lemma + " BY DEF Step\nUSE Grows\n" + theorem));
+
+        assertThat(result.obligations().get(0).verdict()).isEqualTo(ProofVerdict.PROVED);
+        assertThat(result.verdict() == ProofVerdict.PROVED).as("%s", result).isEqualTo(helps);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
             LEMMA Grows == K \\in Nat BY Whole USE Grows;                                     does not follow
             LEMMA Grows == K \\in Nat USE Grows;                                              There is no proof yet
             LEMMA Grows == K \\in Nat OMITTED USE Grows;                                      OMITTED

@@ -2,6 +2,7 @@ package dev.synod.course.make;
 
 import dev.synod.course.lab.Lab;
 import dev.synod.course.submission.SpecificationProcess;
+import dev.synod.prove.Obligations;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.obligations.ConstantLemmas;
 import dev.synod.spec.Builtin;
@@ -60,6 +61,8 @@ public final class ProveLab {
     private final Set<Definition> reached = new HashSet<>();
     private final Set<String> theorems = new LinkedHashSet<>();
     private final List<String> unnamed = new ArrayList<>();
+    /** The assumptions that stand for the lemmas of extended modules. */
+    private final List<String> inherited = new ArrayList<>();
     private String specification = "Spec";
 
     private ProveLab(Subject subject, Path module, boolean written) {
@@ -142,31 +145,36 @@ public final class ProveLab {
         int end = IntStream.range(0, lines.size()).filter(i -> lines.get(i).startsWith("====")).findFirst().orElse(lines.size());
         draft.file(Lab.STARTER + "/" + folder + CLAIMS + ".tla",
                 module(CLAIMS, "\\* The assumptions, lemmas and theorems. This file is given.\n"
-                + lines.get(extension) + "\n\n" + part(extension + 1, end, true) + String.join("", unnamed)));
+                + lines.get(extension) + "\n\n" + String.join("", inherited) + part(extension + 1, end, true)
+                + String.join("", unnamed)));
         draft.file(Lab.REFERENCE + "/" + file, module(SOLUTION, "EXTENDS " + CLAIMS + "\n\n" + part(extension + 1, end, false)));
         draft.file(Lab.STARTER + "/" + file, module(SOLUTION, starter(lemmas)));
         draft.file(Lab.HANDOUT, handout(folder, lemmas));
         return draft;
     }
 
-    /** The lemmas about constants are no part of the task. The cited ones become assumptions, and all proofs of them are left out. */
+    /** The lemmas about constants are no part of the task. Their proofs are checked and left out, and the cited ones become assumptions. */
     private void assumeLemmas() {
-        List<Step> cited = ConstantLemmas.cited(proof);
+        Map<String, String> proved = Obligations.provedLemmas(module, List.of());
         List<Step> lemmas = ConstantLemmas.written(proof);
         for (Step step : proof.statements()) {
-            if (isOwn(step.position()) && (lemmas.contains(step) || step.claim() instanceof Step.Use)) {
-                Position whole = step.position();
+            Position whole = step.position();
+            Definition name = step.name();
+            String formula = name == null ? null : proved.get(name.name());
+            if (isOwn(whole) && (lemmas.contains(step) || step.claim() instanceof Step.Use)) {
                 Step.Proof steps = step.proof();
-                int from = new Comments(proof, proof.name()).firstLine(whole) - 1;
-                if (cited.contains(step) && step.claim() instanceof Step.Assert claim && !(claim.statement() instanceof Expr.Sequent)) {
-                    Position statement = claim.statement().position();
-                    give(claim.statement());
-                    given.set(from, statement.endLine());
-                    from = statement.endLine();
-                    lines.set(from - 1, lines.get(from - 1).substring(0, statement.endColumn()));
-                    lines.set(whole.line() - 1, lines.get(whole.line() - 1).replaceFirst("[A-Z]+", "ASSUME"));
+                int from = formula == null ? new Comments(proof, proof.name()).firstLine(whole) : whole.line();
+                IntStream.range(from - 1, (steps == null ? whole : steps.position()).endLine()).forEach(i -> lines.set(i, ""));
+            }
+            if (name != null && formula != null) {
+                String statement = formula.contains("\n") ? "\n" + formula.indent(2).stripTrailing() : " " + formula;
+                if (isOwn(whole)) {
+                    give(name.body());
+                    given.set(new Comments(proof, proof.name()).firstLine(whole) - 1, whole.line());
+                    lines.set(whole.line() - 1, "ASSUME " + name.name() + " ==" + statement);
+                } else {
+                    inherited.add("ASSUME" + statement + "\n\n");
                 }
-                IntStream.range(from, (steps == null ? whole : steps.position()).endLine()).forEach(i -> lines.set(i, ""));
             }
         }
     }

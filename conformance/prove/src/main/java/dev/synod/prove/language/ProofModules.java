@@ -6,6 +6,7 @@ import dev.synod.spec.Formula;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Proof;
 import dev.synod.spec.Specification;
+import dev.synod.spec.Statement;
 import dev.synod.spec.Unit;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,9 +34,15 @@ final class ProofModules {
         List<Unit.Theorem> invariance = specification.module().units(Unit.Theorem.class).filter(ProofModules::statesInvariance).toList();
         boolean mayBeLeaves = specification.module().units(Unit.Use.class).anyMatch(use -> unfolds(use.evidence()))
                 || invariance.stream().flatMap(theorem -> theorem.proof().stream()).anyMatch(ProofModules::citesTemporalLogic);
-        return written.stream().allMatch(theorem -> theorem.statement().origin().level() == Origin.Level.CONSTANT)
+        return written.stream().allMatch(theorem -> isAboutConstants(theorem.statement()))
                 && !invariance.isEmpty() && specification.find(specification.root(), ProofModule.INVARIANT).isPresent()
                 && (!mayBeLeaves || invariance.stream().allMatch(theorem -> theorem.proof().isEmpty()));
+    }
+
+    /** The origin of ASSUME ... PROVE has no level. */
+    private static boolean isAboutConstants(Statement statement) {
+        return statement instanceof Statement.Sequent ? statement.parts().stream().allMatch(ProofModules::isAboutConstants)
+                : statement.origin().level() == Origin.Level.CONSTANT;
     }
 
     private static boolean citesTemporalLogic(Proof proof) {

@@ -1,13 +1,20 @@
 package dev.synod.prove.obligations;
 
+import dev.synod.spec.Builtin;
+import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import dev.synod.spec.resolved.Symbol;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,6 +50,39 @@ public final class ConstantLemmas {
             Definition name = step.name();
             return isLemma(step) && name != null && named.contains(name) && !name.source().builtIn();
         }).toList();
+    }
+
+    /**
+     * Returns what a lemma says, with {@code \A} and {@code =>} in place of ASSUME ... PROVE. It is empty if a NEW symbol is an operator
+     * or is not a constant.
+     */
+    public static Optional<Expr> formula(Step lemma) {
+        return quantified(((Step.Assert) lemma.claim()).statement());
+    }
+
+    private static Optional<Expr> quantified(Expr statement) {
+        if (!(statement instanceof Expr.Sequent sequent)) {
+            return Optional.of(statement);
+        }
+        Optional<Expr> formula = sequent.boxed() ? Optional.empty() : Optional.of(sequent.goal());
+        for (int i = sequent.hypotheses().size() - 1; i >= 0; i--) {
+            Expr.Hypothesis hypothesis = sequent.hypotheses().get(i);
+            formula = formula.flatMap(conclusion -> assuming(hypothesis, conclusion, sequent.position()));
+        }
+        return formula;
+    }
+
+    private static Optional<Expr> assuming(Expr.Hypothesis hypothesis, Expr conclusion, Position at) {
+        Symbol.Declared symbol = hypothesis.symbol();
+        if (symbol == null) {
+            return quantified(Objects.requireNonNull(hypothesis.expression()))
+                    .map(premise -> new Expr.Op(Builtin.IMPLIES, List.of(premise, conclusion), at));
+        } else if (symbol.arity() > 0 || symbol.level() != Level.CONSTANT) {
+            return Optional.empty();
+        }
+        Symbol.Bound bound = new Symbol.Bound(symbol.name(), 0, symbol.position());
+        return Optional.of(new Expr.Bind(Binder.FOR_ALL, List.of(new Expr.Range(List.of(bound), false, hypothesis.expression())),
+                Exprs.substitute(conclusion, Map.of(symbol, Exprs.name(bound))), at));
     }
 
     private static void add(Step.Evidence evidence, Set<Symbol> named) {

@@ -47,6 +47,7 @@ public enum FindingKind {
     IMPURE_OPERATOR(Severity.WARNING),
     EQUAL_CHOICES(Severity.WARNING),
     FAILING_MODEL(Severity.WARNING),
+    IGNORED_CITATION(Severity.WARNING),
 
     // Traces
     UNLOGGED_VARIABLE(Severity.WARNING),

@@ -156,14 +156,13 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
                 && claim.operator() == Builtin.IMPLIES && conjuncts(claim.arguments().get(1)).allMatch(f -> isApplied(f, Builtin.ALWAYS)))).toList();
     }
 
-    private static List<Theorem> cited(FlatModule specification) {
+    /** Returns the lemmas that the induction uses like assumptions. */
+    public static List<Theorem> cited(FlatModule specification) {
         return ConstantLemmas.cited(specification.resolved()).stream()
-                .filter(step -> !(((Step.Assert) step.claim()).statement() instanceof Expr.Sequent))
-                .map(step -> theorem(specification, step)).toList();
+                .flatMap(step -> ConstantLemmas.formula(step).map(formula -> theorem(specification, step, formula)).stream()).toList();
     }
 
-    private static Theorem theorem(FlatModule specification, Step step) {
-        Expr statement = ((Step.Assert) step.claim()).statement();
+    private static Theorem theorem(FlatModule specification, Step step, Expr statement) {
         Origin at = Lowering.origin(step.position(), statement.level());
         Set<String> facts = new HashSet<>();
         if (step.proof() instanceof Step.By by) {
@@ -178,8 +177,8 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
         List<Step> written = ConstantLemmas.written(specification.resolved());
         List<Theorem> all = new ArrayList<>();
         for (Step step : specification.resolved().statements()) {
-            if (step.claim() instanceof Step.Assert && !written.contains(step)) {
-                all.add(theorem(specification, step));
+            if (step.claim() instanceof Step.Assert claim && !written.contains(step)) {
+                all.add(theorem(specification, step, claim.statement()));
             }
         }
         specification.syntax().module().units(Unit.Nested.class).flatMap(Unit.Nested::theorems)
