@@ -70,7 +70,8 @@ public final class Watch {
         tick();
     }
 
-    void tick() {
+    /** Counts a turn of a loop, and fails if the time is up or the thread is interrupted. */
+    public void tick() {
         if ((++ticks & CLOCK_EVERY) == 0) {
             LimitException.checkInterrupt();
             if (limited && System.nanoTime() - deadline > 0) {

@@ -2,8 +2,10 @@ package dev.synod.engine.model;
 
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atom;
+import dev.synod.engine.value.FieldPath;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.LargeSet;
 import dev.synod.engine.value.Order;
 import dev.synod.engine.value.ProductSet;
 import dev.synod.engine.value.SetValue;
@@ -11,6 +13,7 @@ import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.UnionSet;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -106,6 +109,10 @@ public final class Partial extends Value {
             return set.contains(given) ? ArraySet.of(given) : ArraySet.EMPTY;
         } else if (partial.shape == Shape.SET) {
             return set;
+        } else if (set instanceof LargeSet large) {
+            Map<FieldPath, Value> fields = new LinkedHashMap<>();
+            partial.collectFields(List.of(), fields);
+            return large.candidates(fields);
         } else if (set instanceof UnionSet union) {
             return union.operands().stream().map(operand -> narrowed(operand, given)).reduce(ArraySet.EMPTY, Sets::union);
         } else if (set instanceof ProductSet product) {
@@ -116,6 +123,18 @@ public final class Partial extends Value {
             });
         }
         return set;
+    }
+
+    private void collectFields(List<Value> above, Map<FieldPath, Value> fields) {
+        entries.forEach((key, value) -> {
+            List<Value> keys = new ArrayList<>(above);
+            keys.add(key);
+            if (!(value instanceof Partial inner)) {
+                fields.put(new FieldPath(keys, false), value);
+            } else if (inner.shape != Shape.SET) {
+                inner.collectFields(keys, fields);
+            }
+        });
     }
 
     /** Returns what a trace gives, for a message. */

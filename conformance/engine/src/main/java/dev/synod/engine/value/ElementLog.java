@@ -1,6 +1,8 @@
 package dev.synod.engine.value;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ final class ElementLog {
     private @Nullable PackedValues packed;
     private boolean enumerated;
     private int size;
+    private final FieldIndex<Value> byFields = new FieldIndex<>();
     /** Open addressing. An entry has one more than an element's index in the bits of the table's mask, and hash bits above them. */
     private int[] table = new int[4 * LargeSet.LEAST];
 
@@ -81,6 +84,16 @@ final class ElementLog {
             at = at + 1 & mask;
         }
         table[at] = (int) (hash >>> 32) & ~mask | index + 1;
+    }
+
+    /** Returns the elements that may have some fields; null if these are more than a limit. */
+    synchronized @Nullable List<Value> candidates(Map<? extends FieldIndex.Field<Value>, Value> wanted, int most) {
+        Value[] all = elements();
+        while (byFields.size() < size) {
+            byFields.add(all[byFields.size()]);
+        }
+        List<Value> found = byFields.candidates(wanted);
+        return found.size() > most ? null : List.copyOf(found);
     }
 
     /** Returns an array that begins with the elements so far. Nobody may write to it. */

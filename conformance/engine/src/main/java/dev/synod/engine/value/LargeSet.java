@@ -2,6 +2,7 @@ package dev.synod.engine.value;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
@@ -88,6 +89,13 @@ public final class LargeSet extends SetValue {
             changed.add(log.get(i));
         }
         added.union(removed).union(before.added).union(before.removed).union(ArraySet.of(changed)).forEach(check);
+    }
+
+    /** Returns a subset that has all elements with the wanted values of some fields, and as a rule few others. */
+    public SetValue candidates(Map<? extends FieldIndex.Field<Value>, Value> wanted) {
+        // Where many fit, it is better to try the newest first.
+        List<Value> found = wanted.isEmpty() ? null : log.candidates(wanted, LEAST / 4);
+        return found == null ? this : added.union(ArraySet.of(found).filter(this::contains));
     }
 
     boolean isSame(LargeSet other) {

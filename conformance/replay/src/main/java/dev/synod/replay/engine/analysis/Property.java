@@ -13,6 +13,7 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A property, divided into parts that can be judged on single states and steps.
@@ -24,7 +25,13 @@ import org.jspecify.annotations.NullMarked;
 public record Property(String name, Expr definition, List<Part> parts, List<Expr> unjudged, String broken) {
 
     /** A part, with the variables on which it depends; for {@code [A]_v} those of v. */
-    public record Part(TemporalFormula.Part part, List<Variable> reads) {
+    public record Part(TemporalFormula.Part part, List<Variable> reads, @Nullable IncrementalInvariant incremental) {
+        /** Returns whether a state, or the step to it, satisfies the part. That costs less if it is known to have held before. */
+        public boolean holds(LoadedSpecification specification, State from, State to, boolean heldBefore) {
+            return heldBefore && incremental != null ? incremental.stillHolds(from, to)
+                    : part.holds(specification.evaluator(), from, to, specification.unknown());
+        }
+
         public When when() {
             return part.when();
         }
@@ -60,8 +67,10 @@ public record Property(String name, Expr definition, List<Part> parts, List<Expr
 
     private static Part part(LoadedSpecification specification, TemporalFormula.Part part) {
         List<Variable> all = specification.engine().variables();
+        boolean incremental = part.when() == When.ALWAYS && part.around().isEmpty() && specification.isPure(part.expr());
         // What an argument depends on does not stand in the operator's text.
         return new Part(part, part.around().stream().anyMatch(Expr.Call.class::isInstance) ? all : specification.dependencies()
-                .of(part.when() == When.STEP ? part.expr().parts().get(1) : part.expr()).stream().mapToObj(all::get).toList());
+                .of(part.when() == When.STEP ? part.expr().parts().get(1) : part.expr()).stream().mapToObj(all::get).toList(),
+                incremental ? new IncrementalInvariant(specification, part.expr()) : null);
     }
 }

@@ -130,7 +130,7 @@ public final class PropertyTracker {
         History history = new History(properties.size());
         Occasion occasion = new Occasion(null, 1, false);
         for (int i = 0; i < properties.size(); i++) {
-            Outcome outcome = judge(properties.get(i), null, state, occasion);
+            Outcome outcome = judge(properties.get(i), null, state, occasion, false);
             history.ways[i] = outcome.way();
             history.witnesses[i] = outcome.witness();
             history.open[i] = outcome.open();
@@ -139,7 +139,7 @@ public final class PropertyTracker {
         return history;
     }
 
-    private Outcome judge(Property property, State from, State to, Occasion occasion) {
+    private Outcome judge(Property property, State from, State to, Occasion occasion, boolean heldBefore) {
         String open = property.broken() == null ? null : open(property, occasion, property.broken());
         for (Property.Part part : property.parts()) {
             if (part.when() == (from == null ? TemporalFormula.When.STEP : TemporalFormula.When.INITIAL)
@@ -147,7 +147,7 @@ public final class PropertyTracker {
                 continue;
             }
             try {
-                if (!part.part().holds(specification.evaluator(), from, to, specification.unknown())) {
+                if (!part.holds(specification, from, to, heldBefore)) {
                     return new Outcome(VIOLATED,
                             new Witness(part, from, to, occasion.event(), occasion.line(), occasion.hidden()), null);
                 }
@@ -216,7 +216,7 @@ public final class PropertyTracker {
         Outcome[] outcomes = new Outcome[properties.size()];
         for (int i = 0; i < outcomes.length; i++) {
             outcomes[i] = before != null && before.ways[i] == VIOLATED ? Outcome.GOOD
-                    : judge(properties.get(i), from, to, occasion);
+                    : judge(properties.get(i), from, to, occasion, (current.get(from).ways[i] & KEPT) != 0);
         }
         return outcomes;
     }

@@ -221,6 +221,12 @@ public final class LoadedSpecification {
         return symmetry;
     }
 
+    /** Returns whether it does not matter how often, and in which order, the parts of an expression are evaluated. */
+    public boolean isPure(Expr expr) {
+        return dependencies.operators(expr).stream()
+                .noneMatch(name -> UNSTEADY.contains(name) || List.of("Assert", "Print", "PrintT").contains(name));
+    }
+
     /** Returns an operator in a disjunct whose value may differ each time; null if there is none. */
     public @Nullable String unsteady(Plan plan) {
         return plan.expressions().stream().flatMap(expr -> dependencies.operators(expr).stream()).filter(UNSTEADY::contains).findFirst()
