@@ -34,6 +34,8 @@ class ActionNamesTest {
                 Reset == \\E from \\in {1, 2, 3} : LET to == 0 IN Move(from, to)
                 Back(a, b) == Move(b, a)
                 Work == Start \\/ Finish
+                loop == x = "loop" /\\ x' = "Done"
+                process == loop
                 Alias == Start
                 Next == %s
                 ====
@@ -58,6 +60,7 @@ class ActionNamesTest {
             Start                               ; Start
             Work \\/ Cancel \\/ Reset           ; Start Finish Cancel Reset
             Alias \\/ Move(1, 2)                ; Alias Move
+            process                             ; loop
             x # 9 /\\ Work                      ; Start Finish
             IF x = 0 THEN Start ELSE Back(0, 1) ; Start Back
             """)

@@ -170,8 +170,17 @@ public final class NextRelation {
 
     private static Disjunct named(Disjunct disjunct, ActionNames names) {
         List<Call> calls = entered(disjunct);
-        return calls.isEmpty() ? disjunct : new Disjunct(disjunct.index(), calls.get(names.action(definitions(disjunct))).name(),
+        if (calls.isEmpty() || isPlusCalLabel(calls.get(calls.size() - 1).operator())) {
+            return disjunct;
+        }
+        return new Disjunct(disjunct.index(), calls.get(names.action(definitions(disjunct))).name(),
                 disjunct.names(), disjunct.path(), disjunct.body(), disjunct.inner());
+    }
+
+    /** The label names the action, also in a process that has no other. */
+    private static boolean isPlusCalLabel(Definition action) {
+        return Exprs.conjuncts(action.body()).stream().limit(1).anyMatch(guard -> guard.is(Builtin.EQUAL)
+                && guard.parts().get(1) instanceof Expr.Literal label && label.value().equals(action.source().name()));
     }
 
     private static List<Call> entered(Disjunct disjunct) {
