@@ -2,6 +2,8 @@ package dev.synod.replay.history;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,20 @@ final class Configurations<S> {
         }
     }
 
+    /** Chooses the configurations of a search that only guesses. */
+    interface Guide<S> {
+        /** Receives the frontier before an event. */
+        void at(int event, List<Configuration<S>> frontier);
+
+        /** Returns how many configurations are kept for each set of open calls that have taken effect. */
+        int width();
+
+        int longestDetour();
+
+        /** Returns a number that is lower for the more promising ones. */
+        int cost(S state, Usage usage);
+    }
+
     /** What configurations must have in common to be compared. */
     private record Key(Object state, BitSet taken) {}
 
@@ -55,9 +71,12 @@ final class Configurations<S> {
     private final Map<Key, List<Configuration<S>>> comparable = new HashMap<>();
     private final BitSet coverable;
     private final Effort effort;
+    private final @Nullable Guide<S> beam;
+    private final Map<BitSet, List<Configuration<S>>> rivals = new HashMap<>();
 
     /** Takes the slots of the calls that can be satisfied without being taken, other than reads. */
-    Configurations(BitSet coverable, Effort effort) {
+    Configurations(BitSet coverable, Effort effort, @Nullable Guide<S> beam) {
+        this.beam = beam;
         this.coverable = coverable;
         this.effort = effort;
     }
@@ -102,6 +121,18 @@ final class Configurations<S> {
         others.add(kept);
         all.add(kept);
         effort.hold(all.size());
+        if (beam != null) {
+            narrow(kept, beam);
+        }
+    }
+
+    private void narrow(Configuration<S> fresh, Guide<S> guide) {
+        List<Configuration<S>> alike = rivals.computeIfAbsent(fresh.satisfied, none -> new ArrayList<>());
+        alike.removeIf(other -> other.replaced);
+        alike.add(0, fresh);
+        if (alike.size() > guide.width()) {
+            Collections.max(alike, Comparator.comparingInt(other -> guide.cost(other.last.state, other.usage))).replaced = true;
+        }
     }
 
     private static boolean isSubset(BitSet some, BitSet all) {

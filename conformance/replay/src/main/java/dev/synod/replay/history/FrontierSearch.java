@@ -1,12 +1,12 @@
 package dev.synod.replay.history;
 
 import dev.synod.replay.history.Configurations.Configuration;
+import dev.synod.replay.history.Configurations.Guide;
 import dev.synod.replay.history.Configurations.Step;
 import dev.synod.replay.history.PendingCalls.Detour;
 import dev.synod.replay.history.Sequential.Role;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
@@ -25,6 +25,7 @@ final class FrontierSearch<S> {
     private final History history;
     private final Sequential<S> specification;
     private final Effort effort;
+    private final @Nullable Guide<S> beam;
     /** Whether calls may be reordered. Otherwise a pending call keeps a slot for ever, and no call has a role. */
     private final boolean reduces;
     private final boolean overwrites;
@@ -41,15 +42,25 @@ final class FrontierSearch<S> {
     private final @Nullable GrowingCounter counter;
     /** The latest response for whose sake a configuration was dropped ahead of time. A refutation needs the events up to it. */
     private int foreseen;
+    /** A configuration that explains the current response, but whose revision is too high for another call. */
+    private @Nullable Configuration<S> overshot;
+    private final RevisionLimits limits;
 
     FrontierSearch(History history, Sequential<S> specification, Effort effort) {
+        this(history, specification, effort, null);
+    }
+
+    /** With a beam, only a linearization counts. */
+    FrontierSearch(History history, Sequential<S> specification, Effort effort, @Nullable Guide<S> beam) {
+        this.beam = beam;
         this.history = history;
         this.specification = specification;
         this.effort = effort;
-        reduces = history.size() > 0 && specification.kind(0) != null && !history.hasTies();
+        reduces = history.size() > 0 && specification.kind(0) != null && (beam != null || !history.hasTies());
         overwrites = IntStream.range(0, history.size()).anyMatch(call -> role(call) == Role.OVERWRITE);
         kinds = reduces ? specification.kinds(history.size()) : new int[0];
-        pending = new PendingCalls<>(specification, effort);
+        pending = new PendingCalls<>(specification, effort, beam);
+        limits = new RevisionLimits(history, specification);
         slots = new int[history.size()];
         counter = reduces ? GrowingCounter.of(history, specification) : null;
     }
@@ -62,7 +73,23 @@ final class FrontierSearch<S> {
     Linearizability<S> run() {
         specification.initial().forEach(state -> frontier.add(new Configuration<>(new Step<>(null, -1, 0, state), new BitSet(),
                 new BitSet(), Usage.NONE)));
+        return resume(0, frontier);
+    }
+
+    /** Starts at an event, with the frontier that another search had there. */
+    Linearizability<S> resume(int first, List<Configuration<S>> configurations) {
+        for (; event < first; event++) {
+            if (history.at(event) >= 0) {
+                start(history.at(event));
+            } else {
+                end(slotOf(~history.at(event)), List.of());
+            }
+        }
+        frontier = configurations;
         for (; event < history.events(); event++) {
+            if (beam != null) {
+                beam.at(event, frontier);
+            }
             int call = history.at(event);
             if (call >= 0) {
                 start(call);
@@ -125,6 +152,11 @@ final class FrontierSearch<S> {
     }
 
     private Linearizability<S> refuted(List<Configuration<S>> reached) {
+        Configuration<S> high = overshot;
+        if (high != null && beam == null) {
+            foreseen = limits.missed(specification.revision(high.last.state), event + 1,
+                    call -> slotOf(call) < 0 || !high.satisfied.get(slotOf(call)));
+        }
         if (foreseen > event) {
             return new Linearizability.No<>(foreseen, List.of());
         }
@@ -134,7 +166,8 @@ final class FrontierSearch<S> {
 
     /** Lets open calls take effect in every order, until the one in a slot has. */
     private List<Configuration<S>> reach(int wanted) {
-        Configurations<S> reached = new Configurations<>(coverable, effort);
+        Configurations<S> reached = new Configurations<>(coverable, effort, beam);
+        overshot = null;
         if (counter != null) {
             counter.at(event);
         }
@@ -142,6 +175,10 @@ final class FrontierSearch<S> {
         for (int i = 0; i < reached.all().size() && !effort.isExhausted(); i++) {
             Configuration<S> from = reached.all().get(i);
             from.replaced = from.replaced || counter != null && isTooHigh(counter, (Long) from.last.state, from);
+            if (!from.replaced && specification.revision(from.last.state) > limit(from)) {
+                from.replaced = true;
+                overshot = from.satisfied.get(wanted) ? from : overshot;
+            }
             if (from.replaced || isOver(wanted, from)) {
                 continue;
             }
@@ -153,6 +190,15 @@ final class FrontierSearch<S> {
         }
         reached.all().removeIf(each -> each.replaced);
         return reached.all();
+    }
+
+    /** Returns the greatest revision at which all calls that have not taken effect still can. */
+    private long limit(Configuration<S> from) {
+        long limit = limits.from(event);
+        for (int slot = open.nextSetBit(0); slot >= 0; slot = open.nextSetBit(slot + 1)) {
+            limit = from.satisfied.get(slot) ? limit : Math.min(limit, limits.of(slots[slot]));
+        }
+        return limit;
     }
 
     private boolean isTooHigh(GrowingCounter bounds, long value, Configuration<S> from) {
@@ -168,8 +214,8 @@ final class FrontierSearch<S> {
     /** Returns whether no other call has to come first: an earlier one of its thread, or an equal one that ends earlier. */
     private boolean isNext(int slot, Configuration<S> from) {
         int call = slots[slot];
-        if (!reduces) {
-            return Arrays.stream(history.before(call)).map(this::slotOf).allMatch(earlier -> earlier < 0 || from.taken.get(earlier));
+        if (!reduces || !followsItsThread(call, from.satisfied)) {
+            return followsItsThread(call, from.satisfied);
         }
         for (int other = open.nextSetBit(0); other >= 0; other = open.nextSetBit(other + 1)) {
             if (kinds[slots[other]] == kinds[call] && history.end(slots[other]) < history.end(call) && !isOver(other, from)
@@ -178,6 +224,19 @@ final class FrontierSearch<S> {
             }
         }
         return true;
+    }
+
+    private boolean followsItsThread(int call, BitSet satisfied) {
+        for (int earlier : history.before(call)) {
+            if (history.end(earlier) >= event && slotOf(earlier) >= 0 && !satisfied.get(slotOf(earlier))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean followsItsThread(Detour<S> detour, BitSet satisfied) {
+        return detour.previous == null || followsItsThread(detour.call, satisfied) && followsItsThread(detour.previous, satisfied);
     }
 
     /** Lets a call take effect, at once and after each detour that it may need. */
@@ -194,10 +253,10 @@ final class FrontierSearch<S> {
                 reached.add(after(from, slot, state));
             }
         }
-        for (Detour<S> detour : pending.before(call, before, from.usage)) {
+        for (Detour<S> detour : pending.before(call, before, from.usage, Math.min(limit(from), specification.lastRevision(call)))) {
             effort.spend(1);
             for (S state : specification.after(detour.state, call)) {
-                if (!pending.canPostpone(detour, call, state)) {
+                if ((beam == null || followsItsThread(detour, from.satisfied)) && !pending.canPostpone(detour, call, state)) {
                     reached.add(after(after(from, detour), slot, state));
                 }
             }
@@ -235,7 +294,8 @@ final class FrontierSearch<S> {
         Step<S> last = step;
         BitSet satisfied = before;
         for (int slot = reads.nextSetBit(0); slot >= 0; slot = reads.nextSetBit(slot + 1)) {
-            if (!satisfied.get(slot) && !specification.after(step.state, slots[slot]).isEmpty()) {
+            if (!satisfied.get(slot) && followsItsThread(slots[slot], satisfied)
+                    && !specification.after(step.state, slots[slot]).isEmpty()) {
                 last = new Step<>(last, slots[slot], event, step.state);
                 satisfied = with(satisfied, slot, true);
             }

@@ -1,12 +1,17 @@
 package dev.synod.replay.history;
 
+import dev.synod.replay.history.Sequential.Lookahead;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +29,9 @@ public final class Linearizer<S> {
     private static final int FEW = 300;
     private static final int ABSTRACT_WIDTH = 3_000;
     private static final int SUSPECTS = 4;
+    private static final int FEW_RETRIES = 3;
+    private static final int MOST_RETRIES = 7;
+    private static final int PROJECTIONS = 30;
     /** A step of a {@link Cell} costs so much less than one of a specification that its limits are this many times higher. */
     private static final int CHEAP = 20;
 
@@ -32,6 +40,7 @@ public final class Linearizer<S> {
     private final int candidates;
     /** The calls that the failed guess blames, from the most likely ones. */
     private final List<List<Integer>> suspects = new ArrayList<>();
+    private final Set<Object> projected = new HashSet<>();
 
     /** Takes the most states to follow at one event. The other limits grow with it. */
     public Linearizer(History history, Sequential<S> specification, int candidates) {
@@ -59,9 +68,12 @@ public final class Linearizer<S> {
         }
         // A guess by insertion is quicker than a wide frontier, but only where states recur.
         int width = specification instanceof Cell cell && !cell.adds() ? 4 * FEW : factor * FEW;
-        Linearizability<S> verdict = follow(Math.min(width, candidates), steps(30 * factor));
+        Linearizability<S> verdict = follow(Math.min(width, candidates), steps(analysed() ? 1 : 30 * factor));
+        if (verdict instanceof Linearizability.Unknown && analysed()) {
+            verdict = specification.lookahead(history).map(this::narrowed).orElseGet(this::followFew);
+        }
         if (!(verdict instanceof Linearizability.Unknown)) {
-            return verdict;
+            return explained(verdict);
         }
         Linearized<S> order = specification instanceof Cell ? guessByInsertion() : guess(history, true);
         Linearizability<S> refuted = order == null ? refuteAbstractly() : null;
@@ -72,7 +84,8 @@ public final class Linearizer<S> {
         if (order == null && !(specification instanceof Cell) && history.size() > 0 && specification.kind(0) != null) {
             order = guessByInsertion();
         }
-        return order != null ? new Linearizability.Yes<>(order) : follow(candidates, factor * (steps(200) + 20L * candidates));
+        return order != null ? new Linearizability.Yes<>(order)
+                : explained(follow(candidates, factor * (steps(200) + 20L * candidates)));
     }
 
     /**
@@ -90,11 +103,23 @@ public final class Linearizer<S> {
             }
             merged = merged != null ? merged : new FrontierSearch<>(history, specification, new Effort(width, steps, Effort.MERGED)).run();
             if (merged instanceof Linearizability.No<S> no) {
-                return no.event() == stalled.event() && !stalled.attempts().isEmpty() ? stalled : refutedAt(no.event());
+                if (no.event() == stalled.event() && !stalled.attempts().isEmpty()) {
+                    return stalled;
+                }
+                verdict = no;
+                break;
             }
         }
-        return specification instanceof Cell && verdict instanceof Linearizability.No<S> no && no.attempts().isEmpty()
-                ? refutedAt(no.event()) : verdict;
+        return verdict;
+    }
+
+    /** Adds an order of the earlier calls to a refutation that has none. */
+    private Linearizability<S> explained(Linearizability<S> verdict) {
+        if (verdict instanceof Linearizability.No<S> no && no.attempts().isEmpty() && no.event() < history.events()
+                && !specification.initial().isEmpty()) {
+            return specification.lookahead(history).isPresent() ? withAttempt(no.event()) : refutedAt(no.event());
+        }
+        return verdict;
     }
 
     /** Returns the verdict if a response is known to be impossible: an earlier such response, or this one with an order up to it. */
@@ -149,14 +174,73 @@ public final class Linearizer<S> {
             try {
                 if (coarser != null && new FrontierSearch<>(history, coarser, effort)
                         .run() instanceof Linearizability.No<S> no) {
-                    Linearized<S> attempt = guess(history.prefix(no.event()), true);
-                    return new Linearizability.No<>(no.event(), attempt == null ? List.of() : List.of(attempt));
+                    return withAttempt(no.event());
                 }
             } catch (Sequential.Undecidable e) {
                 return null;
             }
         }
         return null;
+    }
+
+    private boolean analysed() {
+        return history.size() > 0 && specification.footprint(0) != null;
+    }
+
+    private Linearizability<S> followFew() {
+        return follow(Math.min(FEW, candidates), steps(30));
+    }
+
+    /** Guesses with a beam, and where that stalls, tries to refute the history. Each round takes more effort for both. */
+    private Linearizability<S> narrowed(Lookahead<S> lookahead) {
+        Beam<S> beam = new Beam<>(history, lookahead);
+        for (int retries = FEW_RETRIES; retries <= MOST_RETRIES; retries += 2) {
+            Linearized<S> order = beam.run(retries, new Effort(candidates, steps(50 * retries) + (long) retries * candidates, 4));
+            if (order != null) {
+                return new Linearizability.Yes<>(order);
+            }
+            Linearizability.No<S> stalled = beam.furthest();
+            int impossible = refuteProjection(nearest(stalled.event()).subList(0, retries == FEW_RETRIES ? 1 : history.size()));
+            if (impossible >= 0) {
+                return impossible == stalled.event() ? stalled : new Linearizability.No<>(impossible, List.of());
+            }
+            Linearizability<S> exact = retries == FEW_RETRIES ? followFew() : null;
+            if (exact != null && !(exact instanceof Linearizability.Unknown)) {
+                return exact;
+            }
+        }
+        return new Linearizability.Unknown<>(Math.max(0, beam.furthest().event()));
+    }
+
+    private List<Integer> nearest(int event) {
+        return IntStream.range(0, history.size()).boxed().sorted(Comparator.comparingInt(call -> Math.abs(history.end(call) - event)))
+                .toList();
+    }
+
+    /** Returns a response that some part of the state which the suspects use rules out by itself; -1 if none was found. */
+    private int refuteProjection(List<Integer> calls) {
+        Map<Object, Supplier<Optional<Sequential<?>>>> projections = specification.projections(calls);
+        for (Object key : projections.keySet().stream().filter(each -> !projected.contains(each)).limit(PROJECTIONS).toList()) {
+            projected.add(key);
+            try {
+                Sequential<?> part = Objects.requireNonNull(projections.get(key)).get().orElse(null);
+                if (part != null
+                        && new Linearizer<>(history, part, candidates).follow(FEW, steps(20)) instanceof Linearizability.No<?> no) {
+                    return no.event();
+                }
+            } catch (Sequential.Undecidable e) {
+                // Without the guards on other parts, a step may be undefined. Another projection may do.
+            }
+        }
+        return -1;
+    }
+
+    private Linearizability<S> withAttempt(int event) {
+        History before = history.prefix(event);
+        Lookahead<S> lookahead = specification.lookahead(before).orElse(null);
+        Linearized<S> attempt = lookahead == null ? guess(before, true)
+                : new Beam<>(before, lookahead).run(MOST_RETRIES, new Effort(candidates, steps(100), 4));
+        return new Linearizability.No<>(event, attempt == null ? List.of() : List.of(attempt));
     }
 
     /** Replays a linearization against the definition, with nothing of the searches. */

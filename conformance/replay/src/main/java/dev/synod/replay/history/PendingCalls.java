@@ -1,11 +1,14 @@
 package dev.synod.replay.history;
 
+import dev.synod.replay.history.Configurations.Guide;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -34,15 +37,18 @@ final class PendingCalls<S> {
 
     private final Sequential<S> specification;
     private final Effort effort;
+    private final @Nullable Guide<S> beam;
     private final @Nullable CellRoutes routes;
     /** The calls of each kind, in the order of their starts. They are used in that order. */
     private final List<List<Integer>> calls = new ArrayList<>();
     private final Map<Object, Integer> kinds = new HashMap<>();
+    private final Map<@Nullable BitSet, BitSet> connections = new HashMap<>();
     private int total;
-    private @Nullable Detour<S> closedFrom;
+    private @Nullable List<Object> closedFrom;
     private List<Detour<S>> closure = List.of();
 
-    PendingCalls(Sequential<S> specification, Effort effort) {
+    PendingCalls(Sequential<S> specification, Effort effort, @Nullable Guide<S> beam) {
+        this.beam = beam;
         this.specification = specification;
         this.effort = effort;
         routes = specification instanceof Cell cell ? new CellRoutes(cell, calls, effort) : null;
@@ -60,14 +66,15 @@ final class PendingCalls<S> {
         calls.get(kind).add(call);
         total++;
         closedFrom = null;
+        connections.clear();
         if (routes != null) {
             routes.added(kind);
         }
     }
 
-    /** Returns the detours, other than the empty one, that a call may need. The call need not be allowed after each. */
-    List<Detour<S>> before(int call, S state, Usage usage) {
-        if (total == 0 || specification.role(call) == Sequential.Role.OVERWRITE) {
+    /** Returns the detours up to a revision, other than the empty one, that a call may need. It need not be allowed after each. */
+    List<Detour<S>> before(int call, S state, Usage usage, long limit) {
+        if (longest() == 0 || specification.role(call) == Sequential.Role.OVERWRITE) {
             return List.of();
         }
         Detour<S> start = new Detour<>(null, -1, state, usage);
@@ -76,12 +83,50 @@ final class PendingCalls<S> {
             return known.isEmpty() ? List.of() : along(known, start, routes.amount(call, state));
         } else if (specification.role(call) == Sequential.Role.READ) {
             // What comes after the first state that allows a read can as well come after the read.
-            return explore(start, reached -> specification.after(reached, call).isEmpty());
-        } else if (closedFrom == null || closedFrom.usage != usage || !closedFrom.state.equals(state)) {
-            closure = explore(start, reached -> true);
-            closedFrom = start;
+            return explore(start, limit, reached -> specification.after(reached, call).isEmpty()
+                    ? connected(specification.obstacles(reached, call)) : new BitSet());
+        }
+        BitSet relevant = connected(specification.footprint(call));
+        if (beam != null && commutes(call, start, limit, relevant)) {
+            return List.of();
+        }
+        List<Object> question = List.of(state, usage, limit, relevant);
+        if (!question.equals(closedFrom)) {
+            closure = explore(start, limit, reached -> relevant);
+            closedFrom = question;
         }
         return closure;
+    }
+
+    /** Returns whether a call is allowed, and gains nothing from any single pending call. A beam then tries no longer detours. */
+    private boolean commutes(int call, Detour<S> start, long limit, BitSet relevant) {
+        return !specification.after(start.state, call).isEmpty()
+                && explore(start, limit, reached -> reached.equals(start.state) ? relevant : new BitSet()).stream().allMatch(detour ->
+                        specification.after(detour.state, call).stream().allMatch(result -> canPostpone(detour, call, result)));
+    }
+
+    private int longest() {
+        return beam == null ? total : Math.min(total, beam.longestDetour());
+    }
+
+    /** Returns the kinds that use some parts of the state, or share a part with such a kind. All others commute with them. */
+    private BitSet connected(@Nullable BitSet parts) {
+        return connections.computeIfAbsent(parts, unseen -> {
+            BitSet found = new BitSet();
+            found.set(0, calls.size(), parts == null);
+            BitSet used = parts == null ? new BitSet() : (BitSet) parts.clone();
+            for (int size = -1; size < found.cardinality();) {
+                size = found.cardinality();
+                for (int kind = found.nextClearBit(0); kind < calls.size(); kind = found.nextClearBit(kind + 1)) {
+                    BitSet own = Objects.requireNonNull(specification.footprint(calls.get(kind).get(0)));
+                    if (own.intersects(used)) {
+                        found.set(kind);
+                        used.or(own);
+                    }
+                }
+            }
+            return found;
+        });
     }
 
     /** Returns the detours by some sequences of kinds, which all lead to one state. */
@@ -111,18 +156,26 @@ final class PendingCalls<S> {
     }
 
     /** Searches breadth-first, and drops a detour if another reaches its state with a part of its calls. Merged detours use up nothing. */
-    private List<Detour<S>> explore(Detour<S> start, Predicate<S> goOn) {
+    private List<Detour<S>> explore(Detour<S> start, long limit, Function<S, BitSet> next) {
         List<Detour<S>> found = new ArrayList<>(List.of(start));
         Map<S, List<Usage>> reached = new HashMap<>();
+        // Of the detours of each length, a beam extends only the best.
+        int last = Integer.MAX_VALUE;
         reached.put(start.state, List.of(start.usage));
         for (int i = 0; i < found.size() && !effort.isExhausted(); i++) {
+            if (beam != null && i > 0 && found.get(i).length > found.get(i - 1).length && found.get(i).length < longest()) {
+                Guide<S> guide = beam;
+                found.subList(i, found.size()).sort(Comparator.comparingInt(detour -> guide.cost(detour.state, detour.usage)));
+                last = i + guide.width() - 1;
+            }
             Detour<S> from = found.get(i);
-            if (from.length == total || !goOn.test(from.state)) {
+            if (from.length == longest() || i > last) {
                 continue;
             }
-            for (int kind = 0; kind < calls.size(); kind++) {
+            BitSet useful = next.apply(from.state);
+            for (int kind = useful.nextSetBit(0); kind >= 0; kind = useful.nextSetBit(kind + 1)) {
                 if (from.usage.of(kind) < calls.get(kind).size()) {
-                    extend(from, kind, reached, found);
+                    extend(from, kind, limit, reached, found);
                 }
             }
             effort.hold(found.size());
@@ -130,7 +183,7 @@ final class PendingCalls<S> {
         return found.subList(1, found.size());
     }
 
-    private void extend(Detour<S> from, int kind, Map<S, List<Usage>> reached, List<Detour<S>> found) {
+    private void extend(Detour<S> from, int kind, long limit, Map<S, List<Usage>> reached, List<Detour<S>> found) {
         int call = calls.get(kind).get(from.usage.of(kind));
         Sequential.Role role = specification.role(call);
         if (role == Sequential.Role.OVERWRITE ? from.length > 0 : specification.isSink(from.state)) {
@@ -138,7 +191,7 @@ final class PendingCalls<S> {
         }
         effort.spend(1);
         for (S state : specification.after(from.state, call)) {
-            if (state.equals(from.state)) {
+            if (state.equals(from.state) || specification.revision(state) > limit) {
                 continue;
             }
             Usage usage = effort.merges() ? from.usage : from.usage.plus(kind, price(call));

@@ -1,12 +1,15 @@
 package dev.synod.replay.history;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +36,7 @@ public interface Sequential<S> {
         return true;
     }
 
-    /** What is known of a call in every state. Only a deterministic specification may give another role than {@code OTHER}. */
+    /** What is known of a call in every state. Only a deterministic specification may have updates and overwrites. */
     enum Role {
         /** It changes nothing. */
         READ,
@@ -87,6 +90,47 @@ public interface Sequential<S> {
      */
     default Optional<Sequential<S>> tracking(Set<Object> values) {
         return Optional.empty();
+    }
+
+    /** Returns abstractions like those of {@link #tracking} that keep a part of the state which some calls use, by that part. */
+    default Map<Object, Supplier<Optional<Sequential<?>>>> projections(List<Integer> suspects) {
+        return Map.of();
+    }
+
+    /** Returns the numbers of the parts of the state that a call may read or change; null for all calls if they are not known. */
+    default @Nullable BitSet footprint(int call) {
+        return null;
+    }
+
+    /** Returns parts of a state of which one has to change before a call that it does not allow is allowed. */
+    default @Nullable BitSet obstacles(S state, int call) {
+        return footprint(call);
+    }
+
+    /**
+     * What later responses suggest about earlier calls. It only guides a guess, so it may be wrong.
+     *
+     * @param specification allows only the steps that fit those responses
+     * @param penalty       for a state and an event, how badly the state fits the calls that start later
+     */
+    record Lookahead<S>(Sequential<S> specification, ToIntBiFunction<S, Integer> penalty) {
+        /** The penalty that is as bad as having used one more pending call. */
+        public static final int CALL = 1_000;
+    }
+
+    /** Returns what the responses of a history suggest about earlier calls; empty if nothing is known. */
+    default Optional<Lookahead<S>> lookahead(History history) {
+        return Optional.empty();
+    }
+
+    /** Returns a number that no call lowers. */
+    default long revision(S state) {
+        return Long.MIN_VALUE;
+    }
+
+    /** Returns a {@link #revision} above which a call is not allowed. */
+    default long lastRevision(int call) {
+        return Long.MAX_VALUE;
     }
 
     /** Signals that an abstraction cannot compute a step. */

@@ -4,7 +4,8 @@
  * <ul>
  *   <li>{@code History} has the real-time order of the calls, and {@code Sequential} what each call does alone. A {@code Cell} is a
  *       specification of a simple form: a register, a counter, or one key of a map.
- *   <li>{@code FrontierSearch} follows all linearizations, as Lowe's just-in-time algorithm does (2017).
+ *   <li>{@code FrontierSearch} follows all linearizations, as Lowe's just-in-time algorithm does (2017). With a {@code Beam} it keeps
+ *       only the most promising ones, and never refutes.
  *   <li>{@code GuidedSearch} and {@code InsertionSearch} guess one linearization where those are too many: the first for objects with many
  *       states, such as queues, and the second for many overlapping calls. They never refute.
  *   <li>{@code Linearizer} combines them, and {@code Parts} combines the verdicts on independent keys.
@@ -27,6 +28,9 @@
  *       every call that it has. The other can then take the same steps.
  *   <li><b>Counters.</b> A counter that only grows cannot return to a value, so a configuration is dropped once it, with the additions that
  *       must come first, is above what a call still needs.
+ *   <li><b>Revisions.</b> Likewise, no call lowers the revision, so a state above one that a call still needs is dropped.
+ *   <li><b>Footprints.</b> A pending call that shares no part of the state with the next call, not even through other pending calls, can
+ *       come after it. Before a read, only those count that can change one of its false guards, as in Valmari's stubborn sets.
  *   <li><b>Merging</b> gives a configuration back some pending calls that it has used. That only adds linearizations.
  * </ul>
  *

@@ -14,8 +14,10 @@ import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.history.Sequential;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.NextRelation;
+import dev.synod.spec.resolved.Symbol;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +44,7 @@ final class ActionCalls implements Sequential<State> {
     private final int reach;
     private final Consumer<String> missed;
     private final int[] kinds;
+    private final IdentityHashMap<Expr, List<Symbol>> boundNames = new IdentityHashMap<>();
     /** Recent answers. Pending calls make a search ask the same questions at every event. */
     private final @Nullable Answer[] answers;
 
@@ -169,7 +172,7 @@ final class ActionCalls implements Sequential<State> {
                 if (set.bound() <= UnknownResult.LARGEST_ENUMERATED || exists.tuple()) {
                     return null;
                 }
-                UnknownResult result = new UnknownResult(plan, binding, exists, set, new Branches(evaluator, from));
+                UnknownResult result = new UnknownResult(plan, binding, exists, set, new Branches(evaluator, from), boundNames);
                 if (result.isComplete() || set.isEnumerable()) {
                     return result.isComplete() ? result.values() : null;
                 }

@@ -7,11 +7,8 @@ import dev.synod.engine.model.Model;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
-import dev.synod.engine.value.Value;
-import dev.synod.engine.value.ValueText;
 import dev.synod.replay.engine.specification.LoadRequests;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.values.TraceValues;
 import dev.synod.replay.history.FailureView;
 import dev.synod.replay.history.History;
 import dev.synod.replay.history.Linearizability;
@@ -40,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -84,6 +82,7 @@ public final class HistoryCheck {
     private final List<ActionCall> passingNull;
     private final History history;
     private final List<Finding> notes;
+    private volatile @Nullable HistorySearch latest;
 
     private HistoryCheck(RecordedHistory recorded, Request request, @Nullable String caller) {
         this.recorded = recorded;
@@ -121,7 +120,7 @@ public final class HistoryCheck {
                     : calls.get(call);
         }).toList();
         history = History.of(recorded.calls().stream().map(RecordedHistory.Entry::interval).toList(), header.options().skew());
-        notes = new ArrayList<>(recorded.notes());
+        notes = new CopyOnWriteArrayList<>(recorded.notes());
         notes.addAll(specification.notes());
     }
 
@@ -142,14 +141,18 @@ public final class HistoryCheck {
             throw new UnusableInputException(recorded.name(), "a file that was cut short", "a complete history", "record it again");
         }
         HistoryCheck check = new HistoryCheck(recorded, request, self);
-        Result late = check.unknown("no verdict within the time limit. Raise --time-limit");
         try {
-            return TimeLimit.within(limit, check::decide).orElse(late);
+            return TimeLimit.within(limit, check::decide)
+                    .orElseGet(() -> check.unknown("no verdict within the time limit" + check.obstacle() + ". Raise --time-limit"));
         } catch (LimitException e) {
             return check.unknown(String.valueOf(e.getMessage()));
         } catch (EvalException e) {
             throw new SpecException(check.specification.module() + ": " + e.getMessage());
         }
+    }
+
+    private String obstacle() {
+        return Optional.ofNullable(latest).map(HistorySearch::obstacle).map(cause -> ". The fast search is blocked by " + cause).orElse("");
     }
 
     private Result unknown(String why) {
@@ -183,11 +186,11 @@ public final class HistoryCheck {
                     outcome.order().stream().map(this::line).toList(), null);
         } else if (failure.verdict() instanceof Linearizability.Unknown) {
             return result(Verdict.UNKNOWN, "unknown: no linearization was found, and too many remain possible at line "
-                    + line(failure.lastCall()) + ". Raise --candidates, or use distinct values", List.of(), List.of(), null);
+                    + line(failure.lastCall()) + obstacle() + ". Raise --candidates", List.of(), List.of(), null);
         } else if (search.missed() != null) {
             return result(Verdict.UNKNOWN, "unknown: no linearization was found, but " + search.missed(), List.of(), List.of(), null);
         }
-        return refuted(failure, outcome.key(), invariants);
+        return refuted(failure, outcome.used(), invariants);
     }
 
     /** Tries one order of the events that have equal times. A failure counts only if their other orders fail too. */
@@ -207,6 +210,7 @@ public final class HistoryCheck {
 
     private Searched search(List<ActionCall> read, History order) {
         HistorySearch search = new HistorySearch(specification, order, read, initial(), request.candidates());
+        latest = search;
         HistorySearch.Outcome outcome = search.run(hidden(), specification.configuration().properties().invariants().stream()
                 .map(name -> Model.formula(specification.engine(), name)).toList());
         return new Searched(outcome, search.missed());
@@ -243,7 +247,7 @@ public final class HistoryCheck {
         return recorded.calls().get(call).line();
     }
 
-    private Result refuted(Parts.Part<State> part, @Nullable Value key, List<String> invariants) {
+    private Result refuted(Parts.Part<State> part, List<Location> used, List<String> invariants) {
         int failed = part.lastCall();
         ActionCall call = calls.get(failed);
         FailureView<State> view = new FailureView<>(part, this::thread, each -> calls.get(each).toString());
@@ -252,8 +256,9 @@ public final class HistoryCheck {
             if (recorded.header() == null) {
                 new TypeConfusion(specification, call, state, recorded.name(), line(failed)).refuse();
             }
-            explanation.add("state     " + specification.variables().values().stream()
-                    .map(variable -> shown(variable.name(), state.get(variable), key)).collect(Collectors.joining(", ")));
+            if (!used.isEmpty()) {
+                explanation.add("state     " + used.stream().map(location -> location.shown(state)).collect(Collectors.joining(", ")));
+            }
             specification.steps().whyDisabled(state, call.action(), call.arguments(), specification.unknown())
                     .ifPresent(obstacle -> explanation.addAll(Obstructions.lines(obstacle)));
         });
@@ -263,13 +268,6 @@ public final class HistoryCheck {
         String headline = "not linearizable: line " + line(failed) + ", " + call + " by " + FailureView.threadName(thread(failed));
         Timeline timeline = view.timeline(recorded.name() + ": " + headline, explanation);
         return result(Verdict.NOT_LINEARIZABLE, headline, timeline.lines(), List.of(), timeline);
-    }
-
-    /** Shows a variable. Of a history that is split, only the entry at the key is known. */
-    private static String shown(String variable, Value value, @Nullable Value key) {
-        Value entry = key == null ? null : TraceValues.apply(value, key);
-        return key == null || entry == null ? variable + " = " + ValueText.brief(value)
-                : variable + "[" + ValueText.brief(key) + "] = " + ValueText.brief(entry);
     }
 
     private String thread(int call) {

@@ -3,33 +3,28 @@ package dev.synod.replay.linearize;
 import dev.synod.engine.State;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.EvalException;
-import dev.synod.engine.value.FunctionValue;
-import dev.synod.engine.value.Value;
-import dev.synod.replay.engine.analysis.Separability;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.values.TraceValues;
 import dev.synod.replay.history.Cell;
 import dev.synod.replay.history.History;
 import dev.synod.replay.history.Linearizability;
 import dev.synod.replay.history.Linearized;
 import dev.synod.replay.history.Linearizer;
 import dev.synod.replay.history.Parts;
-import dev.synod.replay.source.SpecException;
 import dev.synod.spec.resolved.Expr;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a history to the {@link Linearizer} in the simplest form that its specification allows: key by key, and each key as a {@link Cell}.
+ * Gives a history to the {@link Linearizer} in the simplest form that its specification allows: in independent parts, and each part
+ * as a {@link Cell} or as {@link AnalysedCalls}.
  *
- * <p>Both forms leave out the invariants, and so allow at least what the specification does. What they refute is refuted. An order that
+ * <p>These forms leave out the invariants, and so allow at least what the specification does. What they refute is refuted. An order that
  * they find is replayed on the whole specification, and if that fails, the whole is searched.
  */
 @NullMarked
@@ -39,9 +34,9 @@ final class HistorySearch {
      *
      * @param failure the part without a linearization; null if there is none
      * @param order   the calls in the order of a linearization, unless there is a failure
-     * @param key     the key of that part; null if the history was not split
+     * @param used    the locations to show of the state of that part
      */
-    record Outcome(Parts.@Nullable Part<State> failure, List<Integer> order, @Nullable Value key) {}
+    record Outcome(Parts.@Nullable Part<State> failure, List<Integer> order, List<Location> used) {}
 
     private final LoadedSpecification specification;
     private final History history;
@@ -49,6 +44,7 @@ final class HistorySearch {
     private final List<State> initial;
     private final int candidates;
     private @Nullable String missed;
+    private volatile @Nullable String obstacle;
 
     HistorySearch(LoadedSpecification specification, History history, List<ActionCall> calls, List<State> initial, int candidates) {
         this.specification = specification;
@@ -64,8 +60,24 @@ final class HistorySearch {
                 + "arguments are not known" : missed;
     }
 
+    /** Returns what keeps the search from a faster form; null if nothing does. Another thread may ask during the search. */
+    @Nullable String obstacle() {
+        return obstacle;
+    }
+
+    private @Nullable String wholeBecause(List<Plan> hidden) {
+        if (!hidden.isEmpty()) {
+            return "the hidden action " + hidden.get(0).disjunct().name();
+        } else if (initial.size() > 1) {
+            return specification.initName() + ", which allows several states";
+        }
+        return calls.stream().flatMap(call -> call.plans().stream()).distinct()
+                .flatMap(plan -> Stream.ofNullable(specification.unsteady(plan))).findFirst().orElse(null);
+    }
+
     Outcome run(List<Plan> hidden, List<Expr> invariants) {
-        Outcome outcome = hidden.isEmpty() && initial.size() == 1 ? simplified(invariants) : null;
+        obstacle = wholeBecause(hidden);
+        Outcome outcome = obstacle == null ? simplified(invariants) : null;
         if (outcome != null) {
             return outcome;
         }
@@ -83,8 +95,9 @@ final class HistorySearch {
         missed = null;
         ActionCalls steps = new ActionCalls(specification, initial, calls, hidden, reach, invariants, why -> missed = why);
         Linearizability<State> verdict = new Linearizer<>(history, steps, most).decide();
-        return verdict instanceof Linearizability.Yes<State> yes ? new Outcome(null, yes.order().calls(), null)
-                : new Outcome(new Parts.Part<>(IntStream.range(0, calls.size()).boxed().toList(), history, verdict), List.of(), null);
+        return verdict instanceof Linearizability.Yes<State> yes ? new Outcome(null, yes.order().calls(), List.of())
+                : new Outcome(new Parts.Part<>(IntStream.range(0, calls.size()).boxed().toList(), history, verdict), List.of(),
+                        specification.variables().values().stream().map(variable -> new Location(variable, List.of())).toList());
     }
 
     private ActionCalls steps(List<ActionCall> some, List<Expr> invariants) {
@@ -93,77 +106,69 @@ final class HistorySearch {
 
     /** Returns null if the whole specification has to be searched. */
     private @Nullable Outcome simplified(List<Expr> invariants) {
-        List<Value> keys = history.hasTies() ? List.of() : keys();
-        Optional<Cell> only = keys.isEmpty() ? CellAccesses.of(specification, steps(calls, List.of()), history, null) : Optional.empty();
-        if (keys.isEmpty() && only.isEmpty()) {
-            return null;
-        }
-        Parts<State> parts;
+        SymbolicCalls symbolic = new SymbolicCalls(specification, initial.get(0));
+        List<List<Transition>> all = symbolic.of(calls);
+        // A pending call that changes nothing might as well not take effect.
+        List<List<Transition>> transitions = IntStream.range(0, all.size()).mapToObj(call -> all.get(call).stream()
+                .filter(transition -> !history.isPending(call) || !transition.writes().isEmpty()).toList()).toList();
+        Regions regions = new Regions(transitions);
+        int[] components = history.hasTies() ? new int[all.size()] : regions.components(transitions);
+        IntFunction<Stream<Location>> used = call -> regions.of(transitions.get(call)).stream().mapToObj(regions.all()::get);
         try {
-            parts = new Parts<>(history, call -> keys.isEmpty() ? "" : keys.get(call), (part, own) -> {
-                ActionCalls steps = steps(part.stream().map(calls::get).toList(), List.of());
-                return decide(own, steps, keys.isEmpty() ? only : CellAccesses.of(specification, steps, own, keys.get(part.get(0))));
+            Map<List<Integer>, @Nullable String> doubts = new HashMap<>();
+            Parts<State> parts = new Parts<>(history, call -> components[call], (part, own) -> {
+                missed = null;
+                Linearizability<State> verdict = decide(own, steps(part.stream().map(calls::get).toList(), List.of()),
+                        part.stream().map(transitions::get).toList(), symbolic);
+                doubts.put(part, missed);
+                return verdict;
             });
+            Parts.Part<State> failure = parts.failure().orElse(null);
+            if (failure != null) {
+                missed = doubts.get(failure.calls());
+                boolean mayBeEasier = !invariants.isEmpty() && failure.verdict() instanceof Linearizability.Unknown;
+                return mayBeEasier ? null : new Outcome(failure, List.of(), shown(transitions, failure, regions));
+            }
+            Linearized<State> order = Linearized.from(initial.get(0));
+            for (Parts.Placed<State> step : parts.order()) {
+                State state = order.state();
+                for (Location region : used.apply(step.call()).toList()) {
+                    state = region.with(state, region.in(step.state()));
+                }
+                order = order.then(step.call(), state);
+            }
+            if (new Linearizer<>(history, steps(calls, invariants), candidates).isLinearization(order)) {
+                return new Outcome(null, order.calls(), List.of());
+            }
+            obstacle = invariants.isEmpty() ? null : "the invariants, which the first order that was found violates";
+            return null;
         } catch (EvalException e) {
-            // An invariant, or a failure on another key, may keep the whole from getting there.
+            // An invariant, or a failure in another part, may keep the whole from getting there.
             return null;
         }
-        Parts.Part<State> failure = parts.failure().orElse(null);
-        if (failure != null) {
-            boolean mayBeEasier = !invariants.isEmpty() && failure.verdict() instanceof Linearizability.Unknown;
-            return mayBeEasier ? null : new Outcome(failure, List.of(), keys.isEmpty() ? null : keys.get(failure.lastCall()));
-        }
-        Linearized<State> order = Linearized.from(initial.get(0));
-        for (Parts.Placed<State> step : parts.order()) {
-            order = order.then(step.call(), keys.isEmpty() ? step.state() : withEntry(order.state(), keys.get(step.call()), step.state()));
-        }
-        return new Linearizer<>(history, steps(calls, invariants), candidates).isLinearization(order)
-                ? new Outcome(null, order.calls(), null) : null;
     }
 
-    private Linearizability<State> decide(History part, ActionCalls steps, Optional<Cell> cell) {
-        Linearizability<Object> coarse = cell.map(simple -> new Linearizer<>(part, simple, candidates).decide()).orElse(null);
-        Linearizability<State> verdict = coarse == null ? null : coarse.on(steps);
-        verdict = verdict != null ? verdict : new Linearizer<>(part, steps, candidates).decide();
+    /** Returns the locations that a diagnostic shows. The state of a part has the initial values in the regions of the others. */
+    private static List<Location> shown(List<List<Transition>> transitions, Parts.Part<State> failure, Regions regions) {
+        List<Transition> call = transitions.get(failure.lastCall());
+        return Regions.outermost(Stream.concat(call.stream().flatMap(Transition::locations).map(Location::plain),
+                regions.of(call).stream().mapToObj(regions.all()::get)));
+    }
+
+    private Linearizability<State> decide(History part, ActionCalls actions, List<List<Transition>> transitions, SymbolicCalls symbolic) {
+        Linearizability<Object> coarse = CellAccesses.of(actions, transitions, part)
+                .map(cell -> new Linearizer<>(part, cell, candidates).decide()).orElse(null);
+        Linearizability<State> verdict = coarse == null ? null : coarse.on(actions);
+        if (verdict != null && !(verdict instanceof Linearizability.Unknown && part.hasTies())) {
+            return verdict;
+        }
+        String before = obstacle;
+        obstacle = symbolic.widestUse(transitions).map(expr -> specification.source().text(expr) + " at " + specification.location(expr))
+                .orElse(before);
+        verdict = new Linearizer<>(part, new AnalysedCalls<>(actions, transitions, state -> location -> location.in(state)), candidates)
+                .decide();
+        obstacle = verdict instanceof Linearizability.Unknown ? obstacle : before;
         return verdict instanceof Linearizability.Unknown && coarse instanceof Linearizability.No<Object> no
                 ? new Linearizability.No<>(no.event(), List.of()) : verdict;
-    }
-
-    /** Returns the key of each call, if each reads and changes the variables only at one of its arguments; otherwise none. */
-    private List<Value> keys() {
-        Map<List<Object>, Optional<String>> names = new HashMap<>();
-        List<Value> keys = new ArrayList<>();
-        for (ActionCall call : calls) {
-            Optional<String> name = names.computeIfAbsent(List.of(call.action(), call.arguments().keySet()),
-                    kind -> call.arguments().keySet().stream().filter(argument -> isKey(call, argument)).findFirst());
-            if (name.isEmpty()) {
-                return List.of();
-            }
-            keys.add(Objects.requireNonNull(call.arguments().get(name.get())));
-        }
-        return keys;
-    }
-
-    private boolean isKey(ActionCall call, String argument) {
-        try {
-            Separability.check(specification, call.plans(), argument);
-            return call.plans().stream()
-                    .allMatch(plan -> Objects.equals(plan.target(null, argument), plan.target(call.action(), argument)));
-        } catch (SpecException e) {
-            return false;
-        }
-    }
-
-    /** Returns a state with the entries that another has at a key. */
-    private static State withEntry(State whole, Value key, State part) {
-        Value[] values = whole.toArray();
-        Value[] others = part.toArray();
-        for (int i = 0; i < values.length; i++) {
-            Value entry = TraceValues.apply(others[i], key);
-            if (entry != null && !entry.equals(TraceValues.apply(values[i], key))) {
-                values[i] = FunctionValue.cast(values[i]).with(key, entry);
-            }
-        }
-        return new State(values);
     }
 }

@@ -25,10 +25,10 @@ import dev.synod.spec.resolved.NextRelation;
 import dev.synod.spec.resolved.Symbol;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -54,6 +54,7 @@ final class UnknownResult implements Binding.Visitor {
     private final Branches branches;
     private final Evaluator evaluator;
     private final Plan plan;
+    private final Map<Expr, List<Symbol>> names;
     /** The identifiers that are bound to holes. */
     private final Set<Symbol> open = new HashSet<>();
     private final Set<Value> found = new LinkedHashSet<>();
@@ -61,7 +62,10 @@ final class UnknownResult implements Binding.Visitor {
     /** Whether more than the conjuncts at hand may depend on the result, so that no value stands for others. */
     private boolean needsLimit;
 
-    UnknownResult(Plan plan, Binding binding, NextRelation.Exists quantifier, SetValue set, Branches branches) {
+    /** The last parameter caches the bound names of expressions, by identity. */
+    UnknownResult(Plan plan, Binding binding, NextRelation.Exists quantifier, SetValue set, Branches branches,
+            Map<Expr, List<Symbol>> names) {
+        this.names = names;
         this.quantifier = quantifier;
         this.set = set;
         this.plan = plan;
@@ -121,7 +125,7 @@ final class UnknownResult implements Binding.Visitor {
         // What the path has evaluated is not among the conjuncts.
         needsLimit = Stream.concat(plan.compared().stream(), plan.disjunct().path().stream().flatMap(UnknownResult::evaluated))
                 .anyMatch(expr -> mentions(new Item(expr, instance.context())));
-        solve(instance.conjuncts());
+        solve(instance.conjuncts(), instance.conjuncts());
     }
 
     private static Stream<Expr> evaluated(NextRelation.Node node) {
@@ -131,9 +135,10 @@ final class UnknownResult implements Binding.Visitor {
         return node instanceof NextRelation.Exists exists ? Stream.of(exists.bound()) : Stream.of();
     }
 
-    private void solve(List<Item> branch) {
-        boolean solved = branch.stream().anyMatch(item -> BoolValue.FALSE.equals(value(item)) || solves(item))
-                || branch.stream().anyMatch(item -> splits(item, items -> solve(branch.stream()
+    /** Takes the conjuncts that have not been looked at, and all conjuncts. */
+    private void solve(List<Item> fresh, List<Item> branch) {
+        boolean solved = fresh.stream().anyMatch(item -> BoolValue.FALSE.equals(value(item)) || solves(item))
+                || branch.stream().anyMatch(item -> splits(item, items -> solve(items, branch.stream()
                         .flatMap(each -> each.equals(item) ? items.stream() : Stream.of(each)).toList())))
                 || solvesAfterStep(branch) || hasWitness(branch) || isBounded(branch);
         complete &= solved;
@@ -215,9 +220,11 @@ final class UnknownResult implements Binding.Visitor {
     /** Takes conditions and their arms in turn, and perhaps a last arm without a condition. */
     private void arms(List<Item> parts, boolean elseTrue, Consumer<List<Item>> instead) {
         if (parts.size() >= 2) {
-            instead.accept(parts.subList(0, 2));
             Value condition = value(parts.get(0));
             needsLimit |= condition == null;
+            if (!BoolValue.FALSE.equals(condition)) {
+                instead.accept(parts.subList(condition == null ? 0 : 1, 2));
+            }
             if (!BoolValue.TRUE.equals(condition)) {
                 arms(parts.subList(2, parts.size()), elseTrue, instead);
             }
@@ -297,6 +304,9 @@ final class UnknownResult implements Binding.Visitor {
         if (!(item.expr() instanceof Expr.Call name)) {
             return false;
         }
+        if (name.symbol() instanceof Definition local && local.isNested() && local.kind() == Definition.Kind.OPERATOR) {
+            return isResult(new Item(local.body(), item.context().enter(name)));
+        }
         Item argument = item.context().argument(name.symbol());
         return argument != null ? isResult(argument) : quantifier.ids().contains(name.symbol());
     }
@@ -309,14 +319,27 @@ final class UnknownResult implements Binding.Visitor {
         return uses(item, open);
     }
 
-    private static boolean uses(Item item, Collection<? extends Symbol> wanted) {
-        Set<Symbol> names = new HashSet<>();
-        Exprs.reach(item.expr(), new HashSet<>(), part -> {
-            if (part instanceof Expr.Call call && call.symbol() instanceof Symbol.Bound name) {
-                names.add(name);
+    private boolean uses(Item item, Collection<? extends Symbol> wanted) {
+        for (Symbol name : names.computeIfAbsent(item.expr(), UnknownResult::boundNames)) {
+            Item argument = item.context().argument(name);
+            if (argument == null ? wanted.contains(name) : uses(argument, wanted)) {
+                return true;
             }
-        });
-        return !Collections.disjoint(names, wanted)
-                || names.stream().flatMap(name -> Stream.ofNullable(item.context().argument(name))).anyMatch(outer -> uses(outer, wanted));
+        }
+        return false;
+    }
+
+    private static List<Symbol> boundNames(Expr expr) {
+        Set<Symbol> found = new LinkedHashSet<>(Exprs.free(expr));
+        for (Symbol free : List.copyOf(found)) {
+            if (free instanceof Definition local) {
+                Exprs.reach(local.body(), new HashSet<>(), part -> {
+                    if (part instanceof Expr.Call call && call.symbol() instanceof Symbol.Bound name) {
+                        found.add(name);
+                    }
+                });
+            }
+        }
+        return List.copyOf(found);
     }
 }
