@@ -125,6 +125,7 @@ final class HistorySearch {
             });
             Parts.Part<State> failure = parts.failure().orElse(null);
             if (failure != null) {
+                requireDefined(failure);
                 missed = doubts.get(failure.calls());
                 boolean mayBeEasier = !invariants.isEmpty() && failure.verdict() instanceof Linearizability.Unknown;
                 return mayBeEasier ? null : new Outcome(failure, List.of(), shown(transitions, failure, regions));
@@ -145,6 +146,14 @@ final class HistorySearch {
         } catch (EvalException e) {
             // An invariant, or a failure in another part, may keep the whole from getting there.
             return null;
+        }
+    }
+
+    /** A guard of a transition is false where the action is undefined. That is an error in the specification, which evaluating raises. */
+    private void requireDefined(Parts.Part<State> failure) {
+        if (failure.verdict() instanceof Linearizability.No<State> no) {
+            ActionCalls failed = steps(List.of(calls.get(failure.lastCall())), List.of());
+            no.attempts().forEach(attempt -> failed.after(attempt.state(), 0));
         }
     }
 

@@ -38,11 +38,12 @@ class HistoryInputTest {
             All(f) == f = m /\\ UNCHANGED m
             Used(s) == s = {k \\in Key : m[k] # 0} /\\ UNCHANGED m
             Tick == m' = [m EXCEPT ![0] = @ + 1]
+            Beyond(v) == v = m[7] /\\ UNCHANGED m
             Keys(s) == UNCHANGED m
             Peek(v) == UNCHANGED m
             Fill(v) == m' = [k \\in Key |-> v]
             Next == \\/ Keys(DOMAIN m) \\/ (\\E v \\in {m[k] : k \\in Key} : Peek(v)) \\/ (\\E v \\in {1, 2, None} : Fill(v))
-                    \\/ Tick \\/ (\\E f \\in [Key -> Nat] : All(f)) \\/ (\\E s \\in SUBSET Key : Used(s))
+                    \\/ Tick \\/ Beyond(1) \\/ (\\E f \\in [Key -> Nat] : All(f)) \\/ (\\E s \\in SUBSET Key : Used(s))
                     \\/ \\E k \\in Key, v \\in Nat : \\/ Put(k, v) \\/ Get(k, v) \\/ Draw(k, v) \\/ Sum(k, v) \\/ Take(k, v)
                                                  \\/ \\E b \\in Nat, done \\in BOOLEAN : Swap(k, v, b, done)
             OneIsZero == \\E k \\in Key : m[k] = 0
@@ -143,6 +144,11 @@ class HistoryInputTest {
             assertThat(replayer.replay(Files.writeString(folder.resolve("h.edn"), "{:process 0 :type :invoke :f :write :value 7}\n"))
                     .warnings()).contains("no call has succeeded, so no result was checked");
         }
+    }
+
+    @Test
+    void anUndefinedGuardIsAnErrorAndNoRefutation() {
+        assertThatThrownBy(() -> check("{0, 1}", "beyond nil > 1")).hasMessageContaining("not in the domain");
     }
 
     @Test
