@@ -32,27 +32,22 @@ public final class Outlines {
     private Outlines() {
     }
 
-    /**
-     * Returns the obligations of an automatic proof with their verdicts, and notes that list what the proof relies on.
-     *
-     * @deprecated a {@link ProofResult} has no verdict for an unconfirmed proof. Use {@link #of(InductionResult, Path)}
-     */
-    @Deprecated
+    /** Returns the obligations of an automatic proof, grouped by conjunct or property. */
     public static List<Outline> of(ProofResult result) {
+        boolean unconfirmed = result.rests().stream().anyMatch(rest -> rest.endsWith("(unconfirmed)"));
         Map<String, List<Outline>> groups = new LinkedHashMap<>();
         for (ProofResult.Judged each : result.obligations()) {
             Status status = switch (each.verdict()) {
-                case PROVED -> Status.PROVED;
+                case PROVED -> unconfirmed ? Status.UNCONFIRMED : Status.PROVED;
                 case REFUTED -> Status.WRONG;
                 case UNKNOWN -> Status.OPEN;
             };
             add(groups, each.goal(), each.name(), status, each.story());
         }
-        Stream<String> rests = result.rests().stream().map(rest -> "The proof relies on " + rest);
-        return grouped(groups, new ProofComments(""), Stream.concat(result.notes().stream(), rests).toList());
+        return grouped(groups, new ProofComments(""), result.notes());
     }
 
-    /** Returns the obligations of an automatic proof, grouped by conjunct or property, with the module's comments. */
+    /** Returns the same for the prover's own result, with the module's comments. */
     public static List<Outline> of(InductionResult result, Path module) throws IOException {
         ProofComments comments = new ProofComments(new String(Files.readAllBytes(module), StandardCharsets.UTF_8));
         Map<String, List<Outline>> groups = new LinkedHashMap<>();
