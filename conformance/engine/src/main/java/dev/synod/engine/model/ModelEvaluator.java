@@ -4,6 +4,7 @@ import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.compile.CompiledAction;
+import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.SetValue;
@@ -63,7 +64,12 @@ public final class ModelEvaluator {
 
     /** Enumerates all successors of a state, and returns whether the sink stopped it. This is faster than asking for the transitions. */
     public boolean successors(State from, Evaluator.Sink sink) {
-        return evaluator.nextStates(model.behaviour().next(), from, engine.unknown(), sink);
+        return successors(model.behaviour().next(), from, sink);
+    }
+
+    /** Does the same for some conjuncts of an action. */
+    public boolean successors(List<Item> conjuncts, State from, Evaluator.Sink sink) {
+        return evaluator.nextStates(conjuncts, from, engine.unknown(), sink);
     }
 
     /** Returns all steps from a state, in the order of the text. */

@@ -172,7 +172,8 @@ final class ActionCalls implements Sequential<State> {
                 if (set.bound() <= UnknownResult.LARGEST_ENUMERATED || exists.tuple()) {
                     return null;
                 }
-                UnknownResult result = new UnknownResult(plan, binding, exists, set, new Branches(evaluator, from), boundNames);
+                UnknownResult result = new UnknownResult(plan, binding, exists, set, new Branches(evaluator, from), specification.steps(),
+                        boundNames);
                 if (result.isComplete() || set.isEnumerable()) {
                     return result.isComplete() ? result.values() : null;
                 }

@@ -5,6 +5,7 @@ import dev.synod.engine.compile.Context;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.model.ActionInstance;
 import dev.synod.engine.model.Binding;
+import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.BoolValue;
@@ -53,6 +54,7 @@ final class UnknownResult implements Binding.Visitor {
     private final SetValue set;
     private final Branches branches;
     private final Evaluator evaluator;
+    private final ModelEvaluator steps;
     private final Plan plan;
     private final Map<Expr, List<Symbol>> names;
     /** The identifiers that are bound to holes. */
@@ -64,7 +66,8 @@ final class UnknownResult implements Binding.Visitor {
 
     /** The last parameter caches the bound names of expressions, by identity. */
     UnknownResult(Plan plan, Binding binding, NextRelation.Exists quantifier, SetValue set, Branches branches,
-            Map<Expr, List<Symbol>> names) {
+            ModelEvaluator steps, Map<Expr, List<Symbol>> names) {
+        this.steps = steps;
         this.names = names;
         this.quantifier = quantifier;
         this.set = set;
@@ -181,7 +184,7 @@ final class UnknownResult implements Binding.Visitor {
 
     private boolean takesAfter(List<Item> step, Item result) {
         try {
-            return !isOpen(result) && !step.isEmpty() && !evaluator.nextStates(step, branches.from(), evaluator.engine().unknown(), to -> {
+            return !isOpen(result) && !step.isEmpty() && !steps.successors(step, branches.from(), to -> {
                 found.add(evaluator.value(result.expr(), result.context(), branches.from(), to));
                 return false;
             });
