@@ -108,6 +108,15 @@ class ServiceLogsTest {
     }
 
     @Test
+    void aWindowSaysWhatItCannotCheck() throws IOException {
+        assertThat(replay(window("check"), WHOLE + "{'e':'Finish'}").ending(0)).contains("is not checked if there is none")
+                .doesNotContain("no run begins");
+        assertThat(replay(window("check").replace("Start", "start"), WHOLE).ending(0)).contains("no run begins in the log");
+        assertThat(replay(window("check") + ",'constants':{'Id':{'#all':'/id'}}", "{'id':1,'e':'Finish'}").ending(2))
+                .contains("may lack some of the values");
+    }
+
+    @Test
     void aWindowExcusesOnlyAMissingBeginning() throws IOException {
         for (String earlier : List.of("skip", "check")) {
             replay(window(earlier), WHOLE + "{'id':1,'e':'Finish'}").ending(1);

@@ -203,7 +203,8 @@ final class ObjectSplitter {
         lines.mayBeEarlier &= mayBeEarlier && !run.begun;
         StepsWithoutId all = reordered;
         if (all == null) {
-            List<Line> during = steps.subList(run.stepsBefore, steps.size()).stream().takeWhile(step -> step.position() < until).toList();
+            List<Line> during = steps.subList(run.stepsBefore, steps.size()).stream()
+                    .takeWhile(step -> step.position() < Math.min(until, run.endedAt)).toList();
             lines.stepsWithoutId = own -> during;
         } else {
             lines.stepsWithoutId = own -> all.during(own).stream().filter(step -> step.position() < until).toList();
@@ -259,9 +260,9 @@ final class ObjectSplitter {
         return lines;
     }
 
-    /** A step without an id belongs to the runs that have not ended, so there must be one. */
+    /** A step without an id belongs to the runs that have not ended, so there must be one, unless the log is a window. */
     private void requireRuns(long lastEnd) {
-        for (Line line : Stream.concat(shared.stream(), steps.stream()).toList()) {
+        for (Line line : keys.earlier() == RunKeys.Earlier.NONE ? Stream.concat(shared.stream(), steps.stream()).toList() : shared) {
             JsonNode json = line.json();
             if (!mapping.keys().unordered && line.position() > lastEnd && json.isObject()
                     && (mapping.isStep(json) || mapping.mayBeSetup(json)) && !mapping.ends(json)) {

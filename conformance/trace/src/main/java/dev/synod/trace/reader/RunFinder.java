@@ -45,6 +45,7 @@ final class RunFinder {
     /** The runs that began before the logs and are left out. */
     private long leftOut;
     private String firstLeftOut = "";
+    private boolean allAreEarlier = true;
 
     RunFinder(LoadedMapping mapping, Map<String, Supplier<InputStream>> logs, boolean reopens, BiConsumer<String, RunRecords> found) {
         this.reopens = reopens;
@@ -148,6 +149,7 @@ final class RunFinder {
         }
         boolean earlier = own.values().stream().allMatch(lines -> lines.mayBeEarlier)
                 && !own.values().stream().allMatch(lines -> lines.idle);
+        allAreEarlier &= earlier;
         if (earlier && Objects.requireNonNull(mapping.keys().runs).earlier() == RunKeys.Earlier.SKIP) {
             firstLeftOut = leftOut++ == 0 ? name : firstLeftOut;
             own.values().forEach(lines -> unowned.leftOut(lines.unpacked().size() + (lines.end == null ? 0 : 1)));
@@ -173,6 +175,9 @@ final class RunFinder {
             if (skipped != null && leftOut > 0) {
                 run.leftOut = "not checked: " + leftOut + (leftOut == 1 ? " run" : " runs") + " that began before the log"
                         + (firstLeftOut.isEmpty() ? "" : ", first " + firstLeftOut);
+            } else if (skipped != null && allAreEarlier && mapping.keys().runs != null
+                    && mapping.keys().runs.earlier() == RunKeys.Earlier.CHECK) {
+                run.leftOut = "no run begins in the log, so none was checked from the initial state. Check \"first\" or \"start\"";
             }
             found.accept(heldName, run);
         }

@@ -120,6 +120,10 @@ final class RunRecords {
     TraceHeader header(String file, Map<String, Value> constants) {
         RunKeys runs = mapping.keys().runs;
         if (mayBeEarlier && runs != null && runs.earlier() == RunKeys.Earlier.CHECK) {
+            mapping.keys().collectedConstant().ifPresent(name -> {
+                throw mapping.error("/constants/" + name, "\"#all\" in a run that began before the log, which may lack some of the values",
+                        "a fixed value", "Give the value, or say \"earlier\":\"skip\"");
+            });
             return mapping.headerOfEarlierRun(constants(file, constants));
         } else if (!mapping.keys().hasLoggedValues()) {
             return mapping.fixedHeader(constants);

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -423,5 +424,11 @@ public final class MappingKeys {
         }
         Place place = text.place(json, here, type);
         return new Place(place.at(), place.is(), place.type(), true);
+    }
+
+    /** Returns a constant that is the set of a field's values in a run. */
+    public Optional<String> collectedConstant() {
+        return loggedConstants.entrySet().stream().filter(constant -> constant.getValue().kind().equals(LoggedValue.ALL))
+                .map(Map.Entry::getKey).findFirst();
     }
 }
