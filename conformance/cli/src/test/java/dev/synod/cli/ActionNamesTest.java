@@ -6,7 +6,9 @@ import dev.synod.engine.State;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.model.ModelLoader;
+import dev.synod.replay.Replayer;
 import dev.synod.tlc.Configuration;
+import dev.synod.trace.Tracer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +39,9 @@ class ActionNamesTest {
                 loop == x = "loop" /\\ x' = "Done"
                 process == loop
                 Alias == Start
+                Admin == Start \\/ Finish
+                Kill == x' = 4
+                Abort == Move(0, 4) \\/ Kill
                 Next == %s
                 ====
                 """.formatted(next));
@@ -48,7 +53,7 @@ class ActionNamesTest {
 
     private CommandRun replay(String next, String log, String... options) throws IOException {
         Path mapping = Files.writeString(folder.resolve("m.json"), """
-                {"format":"synod-mapping/1","action":"/e","arguments":{"Move":{"b":"/b"}}}""");
+                {"format":"synod-mapping/1","spec":"Job","action":"/e","arguments":{"Move":{"b":"/b"}}}""");
         Path file = Files.writeString(folder.resolve("run.log"), log.replace('\'', '"').replace('|', '\n'));
         List<Object> command = new ArrayList<>(List.of("replay", file, "--spec", module(next), "--mapping", mapping, "--incomplete"));
         command.addAll(List.of(options));
@@ -60,6 +65,8 @@ class ActionNamesTest {
             Start                               ; Start
             Work \\/ Cancel \\/ Reset           ; Start Finish Cancel Reset
             Alias \\/ Move(1, 2)                ; Alias Move
+            Work \\/ Admin                      ; Start Finish
+            Start \\/ Abort                     ; Start Abort Kill
             process                             ; loop
             x # 9 /\\ Work                      ; Start Finish
             IF x = 0 THEN Start ELSE Back(0, 1) ; Start Back
@@ -86,6 +93,39 @@ class ActionNamesTest {
         }
         assertThat(replay("Start \\/ Cancel", "{'e':'Start'}|{'e':'Cancel'}", all).ending(1)).contains("Move(0, 3)");
         assertThat(replay("Move(0, 1) \\/ Move(1, 2)", "{'e':'Move','b':1}", all).ending(1)).contains("Move(1, 2)");
+    }
+
+    @Test
+    void anEventCountsForTheActionThatItNames() throws IOException {
+        for (String next : List.of("Start \\/ Alias", "Alias \\/ Start")) {
+            assertThat(replay(next, "{'e':'Start'}", "--coverage-threshold", "100").ending(1)).contains("1 of 2 actions", "Alias");
+        }
+        replay("(x = 9 /\\ Start) \\/ Alias", "{'e':'Start'}").ending(0);
+    }
+
+    @Test
+    void aKnownDivergenceMayNameTheHelper() throws IOException {
+        Path known = Files.writeString(folder.resolve("known.json"), """
+                {"format":"synod-known/1","known":[{"spec":"Job","action":"Move","false":"x = a","reason":"reported"}]}""");
+        assertThat(replay("Work", "{'e':'Finish'}", "--known-divergences", known.toString()).ending(0)).contains("reported");
+    }
+
+    @Test
+    void theOutlineForMachinesListsInnermostDefinitions() throws IOException {
+        Path trace = folder.resolve("empty.ndjson");
+        Tracer.of("Job").to(trace).close();
+        try (Replayer replayer = Replayer.ofModule(module("Work"))) {
+            assertThat(replayer.outline(replayer.replay(trace).header()).actions()).containsOnlyKeys("Move");
+        }
+    }
+
+    @Test
+    void aSkippedLineWithAHelpersNameMayBeAStep() throws IOException {
+        Path mapping = Files.writeString(folder.resolve("m.json"), """
+                {"format":"synod-mapping/1","log":"regex","pattern":"step (?<e>[A-Za-z]+) id=[0-9]+","text":"skip","action":"/e"}""");
+        Path log = Files.writeString(folder.resolve("run.log"), "step Start id=1\nstep Move id=-2\n");
+        assertThat(CommandRun.of(List.of("replay", log, "--spec", module("Work"), "--mapping", mapping, "--incomplete")).ending(3))
+                .contains("begins like a step Move");
     }
 
     @Test

@@ -117,14 +117,15 @@ final class TakenActions {
                     + String.join(System.lineSeparator(), lacking));
         }
         Set<String> names = times.keySet().stream().map(Action::name).collect(Collectors.toCollection(LinkedHashSet::new));
-        List<String> unknown = unseen.stream().filter(name -> !name.equals(ANY) && !name.equals(TERMINATING) && !names.contains(name))
-                .toList();
+        List<String> unknown = unseen.stream().filter(name -> !name.equals(ANY) && !name.equals(TERMINATING))
+                .filter(name -> times.keySet().stream().noneMatch(action -> replay.excuses(name, action.spec(), action.name()))).toList();
         if (!unknown.isEmpty()) {
             throw failures.apply("@Conforms lists under unseen an action that the specification does not have: "
                     + String.join(", ", unknown) + ". Its actions are " + String.join(", ", names) + ".");
         }
         Set<Action> never = times.entrySet().stream().filter(e -> e.getValue() == 0).map(Map.Entry::getKey)
-                .filter(action -> !unseen.contains(action.name()) && !elsewhere.contains(action)).collect(Collectors.toSet());
+                .filter(action -> unseen.stream().noneMatch(name -> replay.excuses(name, action.spec(), action.name())))
+                .filter(action -> !elsewhere.contains(action)).collect(Collectors.toSet());
         Set<String> missing = never.stream().map(Action::name).collect(Collectors.toCollection(TreeSet::new));
         if (!missing.isEmpty() && !unseen.contains(ANY)) {
             boolean several = times.keySet().stream().map(Action::spec).distinct().count() > 1;

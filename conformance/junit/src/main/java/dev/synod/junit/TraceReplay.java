@@ -26,11 +26,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -57,6 +59,9 @@ public final class TraceReplay implements AutoCloseable {
     private final boolean minimise;
     private final OptionNames names;
     private final String options;
+    private final List<String> unseen;
+    /** The actions that the names under unseen stand for, by specification and name. */
+    private final Map<List<String>, Set<String>> excused = new ConcurrentHashMap<>();
 
     /** Creates a replay that looks for specifications in the folders named specs in the working folder and above. */
     public TraceReplay() {
@@ -132,6 +137,7 @@ public final class TraceReplay implements AutoCloseable {
                 OptionStyle.ANNOTATION));
         examination = runner.examination();
         names = conforms == null ? OptionNames.TRACE_REPLAY : OptionNames.CONFORMS;
+        unseen = conforms == null || List.of(conforms.unseen()).equals(List.of("*")) ? List.of() : List.of(conforms.unseen());
         minimise = conforms != null && conforms.minimise();
         options = named + limits.options() + examination.again();
     }
@@ -211,9 +217,26 @@ public final class TraceReplay implements AutoCloseable {
                 .map(run -> mayBeEmpty && run.result().saysNothing() && (incomplete || run.result().complete()) ? new Judgement(null, run)
                         : judged(run, traces, merge, incomplete, test)).toList();
         if (runs.stream().allMatch(run -> run.story() == null)) {
+            runs.forEach(run -> resolveUnseen(traces.get(0), run.trace().result()));
             files.forEach(TraceReplay::delete);
         }
         return runs;
+    }
+
+    private void resolveUnseen(Path trace, ReplayResult result) {
+        if (result.header() != null && !result.actions().isEmpty()) {
+            unseen.forEach(name -> excused.computeIfAbsent(Arrays.asList(result.header().spec(), name),
+                    key -> actionsNamed(trace, result, name)));
+        }
+    }
+
+    private Set<String> actionsNamed(Path trace, ReplayResult result, String name) {
+        return runner.using(trace, replayer -> replayer.actionsNamed(result.header(), name));
+    }
+
+    /** Returns whether a name under unseen stands for an action of a specification whose trace has conformed. */
+    boolean excuses(String name, String spec, String action) {
+        return name.equals(action) || excused.getOrDefault(Arrays.asList(spec, name), Set.of()).contains(action);
     }
 
     private Judgement judged(ValidatedTrace run, List<Path> traces, boolean merge, boolean incomplete, String test) {
@@ -273,7 +296,8 @@ public final class TraceReplay implements AutoCloseable {
         ValidatedTrace run = runner.replay(file);
         ReplayResult result = run.result();
         if (result.verdict() instanceof Verdict.Diverged diverged
-                && diverged.divergence().closest().action().equals(action)
+                && (diverged.divergence().closest().action().equals(action)
+                        || actionsNamed(file, result, action).contains(diverged.divergence().closest().action()))
                 && diverged.divergence().closest().conjunct().equals(conjunct)) {
             return;
         }

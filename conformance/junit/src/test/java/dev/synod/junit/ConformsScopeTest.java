@@ -100,6 +100,19 @@ class ConformsScopeTest {
         }
     }
 
+    @Conforms(specs = SPECS, unseen = "Move")
+    static class ExcusesAHelper {
+        @Test
+        void starts(TraceRecorder recorder) {
+            recorder.tracer(Tracer.of("Moves").share("n").initially("n", 0)).step("Start").at("p").set("n", 1).log();
+        }
+    }
+
+    @Test
+    void aHelperUnderUnseenExcusesOnlyItsActions() {
+        assertThat(failures(ExcusesAHelper.class)).singleElement().asString().contains("1 of 3 actions never occurred: Clear.");
+    }
+
     @Test
     void actionsAreCountedOverTheWholeClass() {
         assertThat(failures(AlsoClears.class)).isEmpty();

@@ -123,7 +123,8 @@ final class AllBehaviours {
         if (!(verdict instanceof Verdict.Diverged diverged)) {
             return false;
         }
-        List<KnownDivergences.Entry> allowed = known.find(trace.header(), diverged.divergence());
+        List<KnownDivergences.Entry> allowed = known.find(trace.header(), diverged.divergence(),
+                trace.spec().engine().specification()::actionsNamed);
         allowed.forEach(entry -> met.add(new KnownDivergences.Met(entry, diverged.divergence())));
         return !allowed.isEmpty();
     }

@@ -38,7 +38,7 @@ record MappedTrace(TraceSource events, TraceHeader header, SpecCache.Spec spec) 
         engine.checkNames(given.names());
         engine.expect(given.expressions());
         engine.specification().readBy(LogFiles.mapping(given));
-        LogFiles.expectActions(given, engine.outline().actions().keySet());
+        LogFiles.expectActions(given, engine.specification().actionsAndHelpers());
         TraceSource typed = UntypedStates.restored(plain, engine, header);
         return new MappedTrace(typed, typed.equals(plain) ? header : typed.header(), spec);
     }

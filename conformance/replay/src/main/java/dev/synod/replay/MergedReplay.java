@@ -225,7 +225,8 @@ final class MergedReplay {
                 engine.specification().readBy(LogFiles.mapping(merge));
                 notes = engine.findings();
             }
-            actions = checker.outline().actions().keySet();
+            actions = checker instanceof SpecEngine engine ? engine.specification().actionsAndHelpers()
+                    : checker.outline().actions().keySet();
             LogFiles.expectActions(merge, actions);
             counts = checker::steps;
             // Properties are judged on all behaviours; to explain the logs one is enough.

@@ -39,7 +39,7 @@ record OrderedLogs(LoadedSpecification specification, TraceHeader header, List<T
             MergedReplay.Loaded loaded = replayer.loaded(merge.header(), merge.headerOrigin());
             LoadedSpecification specification = ((SpecEngine) loaded.checker()).specification();
             specification.readBy(LogFiles.mapping(merge));
-            LogFiles.expectActions(merge, loaded.checker().outline().actions().keySet());
+            LogFiles.expectActions(merge, specification.actionsAndHelpers());
             MergedEvents all = new MergedEvents(merge, Long.MAX_VALUE);
             Optional<Rejection> rejection = trace.detail() instanceof Rejection place ? Optional.of(place) : Optional.empty();
             Set<Integer> valid = all.before(rejection.map(place -> place.cut().stream().mapToLong(Long::longValue).toArray())

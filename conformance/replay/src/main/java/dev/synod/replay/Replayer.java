@@ -395,12 +395,21 @@ public final class Replayer implements Closeable {
     }
 
     /**
-     * Returns the names of the variables and actions of a header's specification.
+     * Returns the names of the variables and actions of a header's specification. An action is listed by its innermost definition.
      *
      * @throws SpecException if it cannot be loaded with the header's constants
      */
     public SpecOutline outline(TraceHeader header) {
-        return checker(settings.configuration.applied(header)).outline();
+        return checker(settings.configuration.applied(header)).outline(plan -> plan.disjunct().innermost());
+    }
+
+    /**
+     * Returns the actions, as results name them, that have a name or whose innermost definition has it.
+     *
+     * @throws SpecException if the specification cannot be loaded with the header's constants
+     */
+    public Set<String> actionsNamed(TraceHeader header, String name) {
+        return checker(settings.configuration.applied(header)).specification().actionsNamed(name);
     }
 
     SpecCache specs() {
@@ -413,7 +422,7 @@ public final class Replayer implements Closeable {
     }
 
     /** Returns the specification of a header, loaded. */
-    SpecChecker checker(TraceHeader header) {
+    SpecEngine checker(TraceHeader header) {
         return specs.get(header, LoadRequests.HEADER, new Watchdog(Duration.ZERO)).engine();
     }
 

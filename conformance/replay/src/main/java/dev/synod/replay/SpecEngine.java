@@ -1,5 +1,6 @@
 package dev.synod.replay;
 
+import dev.synod.engine.model.Plan;
 import dev.synod.replay.engine.analysis.CoveragePoints;
 import dev.synod.replay.engine.analysis.Footprints;
 import dev.synod.replay.engine.analysis.Independence;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** One specification in the engine. */
@@ -278,8 +280,12 @@ final class SpecEngine implements SpecChecker {
 
     @Override
     public SpecOutline outline() {
+        return outline(plan -> plan.disjunct().name());
+    }
+
+    SpecOutline outline(Function<Plan, String> name) {
         Map<String, List<String>> actions = new LinkedHashMap<>();
-        specification.plans().forEach(p -> actions.putIfAbsent(p.disjunct().name(), p.arguments(p.disjunct().name())));
+        specification.plans().forEach(p -> actions.putIfAbsent(name.apply(p), p.arguments(name.apply(p))));
         return new SpecOutline(List.copyOf(specification.variables().keySet()), actions);
     }
 }

@@ -17,6 +17,7 @@ import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.system.Chance;
 import dev.synod.runtime.system.NetworkKind;
 import dev.synod.tlc.Words;
+import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Tracer;
 import dev.synod.trace.reader.TraceReader;
 import java.io.ByteArrayInputStream;
@@ -174,6 +175,12 @@ public final class SimulationTest<M> implements AutoCloseable {
         List<String> never = Objects.requireNonNull(result.coverage()).never().stream()
                 .filter(place -> place.kind() == Coverage.Kind.ACTION && !unseen.contains(place.action())).map(Coverage.Place::action)
                 .distinct().toList();
+        if (!never.isEmpty() && !unseen.isEmpty()) {
+            TraceHeader header = Objects.requireNonNull(judge(simulate(new Schedule(seed, duration, List.of()), RandomFaults.none()))
+                    .replay().header());
+            never = never.stream()
+                    .filter(action -> unseen.stream().noneMatch(name -> replayer.actionsNamed(header, name).contains(action))).toList();
+        }
         if (!never.isEmpty()) {
             throw new AssertionFailedError("No run takes " + String.join(", ", never) + " (" + result
                     + "). Add faults, requests or runs, or list the actions in unseen.");

@@ -98,6 +98,10 @@ record ActionCall(String action, List<Plan> plans, List<String> parameters, Map<
         String function = entry.function();
         List<String> alike = specification.actions().contains(function) ? List.of(function)
                 : specification.actions().stream().filter(name -> plain(name).equalsIgnoreCase(plain(function))).toList();
+        if (alike.isEmpty()) {
+            alike = specification.actionsAndHelpers().contains(function) ? List.of(function)
+                    : specification.actionsAndHelpers().stream().filter(name -> plain(name).equalsIgnoreCase(plain(function))).toList();
+        }
         if (alike.size() == 1) {
             return alike.get(0);
         } else if (alike.isEmpty() && !function.isEmpty()) {

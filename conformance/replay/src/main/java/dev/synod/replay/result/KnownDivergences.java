@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -62,7 +63,12 @@ public record KnownDivergences(Path file, List<Entry> entries) implements dev.sy
             String spec, String action, String conjunct, Map<String, TlaValue> args, String reason, long line)
             implements dev.synod.replay.KnownDivergences.Entry {
         private boolean fits(TraceHeader header, Attempt attempt, String refuted) {
-            return header.spec().equals(spec) && attempt.action().equals(action) && refuted.equals(conjunct)
+            return fits(header, attempt, refuted, Set.of());
+        }
+
+        private boolean fits(TraceHeader header, Attempt attempt, String refuted, Set<String> meant) {
+            return header.spec().equals(spec) && (attempt.action().equals(action) || meant.contains(attempt.action()))
+                    && refuted.equals(conjunct)
                     && args.entrySet().stream().allMatch(e -> attempt.bindings().containsKey(e.getKey())
                             && same(e.getValue(), TlaValue.parse(attempt.bindings().get(e.getKey()))));
         }
@@ -78,10 +84,15 @@ public record KnownDivergences(Path file, List<Entry> entries) implements dev.sy
 
     /** Returns the entries that allow a divergence of a trace, one for each conjunct that is false; none if one of these is not allowed. */
     public List<Entry> find(TraceHeader header, Divergence divergence) {
+        return find(header, divergence, Set::of);
+    }
+
+    /** Returns the same where an entry may name a helper, given the actions that each name stands for. */
+    public List<Entry> find(TraceHeader header, Divergence divergence, Function<String, Set<String>> actions) {
         Attempt closest = divergence.closest();
         Set<Entry> found = new LinkedHashSet<>();
         for (String refuted : Stream.concat(Stream.of(closest.conjunct()), closest.besides().stream()).toList()) {
-            Optional<Entry> entry = entries.stream().filter(e -> e.fits(header, closest, refuted)).findFirst();
+            Optional<Entry> entry = entries.stream().filter(e -> e.fits(header, closest, refuted, actions.apply(e.action()))).findFirst();
             if (entry.isEmpty()) {
                 return List.of();
             }

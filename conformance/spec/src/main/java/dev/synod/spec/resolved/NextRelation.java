@@ -164,7 +164,10 @@ public final class NextRelation {
         List<Disjunct> all = new NextRelation(rootName, null, Set.of(), null).divided(next);
         List<Disjunct> wanted = action == null && identifiers.isEmpty() ? all
                 : new NextRelation(rootName, action, identifiers, null).divided(next);
-        ActionNames names = new ActionNames(all.stream().map(NextRelation::definitions).toList());
+        Set<String> specialized = all.stream().flatMap(disjunct -> entered(disjunct).stream())
+                .filter(call -> !call.site().arguments().stream().allMatch(a -> a instanceof Expr.Call id && id.symbol() instanceof Bound))
+                .map(call -> call.operator().name()).collect(Collectors.toSet());
+        ActionNames names = new ActionNames(all.stream().map(NextRelation::definitions).toList(), specialized);
         return wanted.stream().map(disjunct -> named(disjunct, names)).toList();
     }
 

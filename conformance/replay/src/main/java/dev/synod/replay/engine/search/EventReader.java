@@ -25,6 +25,7 @@ import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -159,7 +160,7 @@ public final class EventReader {
         }
         inside.addAll(args);
         List<Plan> divided = specification.binding(action, inside);
-        return divided.isEmpty() ? plans : divided;
+        return divided.isEmpty() ? plans : ownFirst(divided, action);
     }
 
     /**
@@ -298,6 +299,11 @@ public final class EventReader {
         return open;
     }
 
+    /** Puts the disjuncts of an action before those of other actions that apply it. */
+    private static List<Plan> ownFirst(List<Plan> plans, String action) {
+        return plans.stream().sorted(Comparator.comparing(plan -> !plan.disjunct().name().equals(action))).toList();
+    }
+
     private List<Plan> fittingPlans(TraceEvent event, Set<String> args, long line) {
         String action = event.action();
         List<Plan> named = action == null ? specification.plans() : specification.named(action);
@@ -312,16 +318,16 @@ public final class EventReader {
         if (action != null && specification.isMereConjunct(action, args)) {
             return List.of();
         } else if (args.isEmpty()) {
-            return named;
+            return ownFirst(named, action);
         }
-        List<Plan> found = withArguments(named, action, args);
+        List<Plan> found = withArguments(ownFirst(named, action), action, args);
         if (found.isEmpty()) {
             Set<String> known = new TreeSet<>();
             named.forEach(p -> known.addAll(p.arguments(action)));
             Set<String> inside = new HashSet<>(args);
             inside.removeAll(known);
             if (action != null && !inside.isEmpty()) {
-                found = withArguments(specification.binding(action, inside), action, args);
+                found = withArguments(ownFirst(specification.binding(action, inside), action), action, args);
             }
             if (!found.isEmpty()) {
                 return found;

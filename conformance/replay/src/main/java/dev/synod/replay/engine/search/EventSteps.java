@@ -8,7 +8,9 @@ import dev.synod.replay.engine.values.StateSet;
 import dev.synod.replay.source.SpecException;
 import dev.synod.trace.TraceFormatException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Takes the steps that an event logs.
@@ -58,6 +60,8 @@ record EventSteps(Successors successors, EventReader reader, SymmetryWatch symme
         private final PropertyTracker.Occasion occasion;
         private final StateSet after = new StateSet();
         private final List<String> actions = new ArrayList<>(1);
+        /** Where the action that the event names leads from the current state. Other actions that apply it get no credit for these. */
+        private final Set<State> ownSuccessors = new HashSet<>();
         private Miss missed;
         private boolean mayComeFirst;
         /** Whether the event's changes make sense in some state. */
@@ -93,6 +97,7 @@ record EventSteps(Successors successors, EventReader reader, SymmetryWatch symme
             InterchangeableValues interchangeable = SymmetryWatch.interchangeable(from, state);
             Successors.Demands demands = reader.demands(event, state, given, line);
             boolean explained = false;
+            ownSuccessors.clear();
             for (Plan plan : event.plans()) {
                 if (step(plan, state, given, interchangeable, demands, notes)) {
                     explained = true;
@@ -118,10 +123,18 @@ record EventSteps(Successors successors, EventReader reader, SymmetryWatch symme
         private boolean step(Plan plan, State state, State given, InterchangeableValues interchangeable, Successors.Demands demands,
                 SearchNotes notes) {
             boolean[] any = new boolean[1];
+            String action = event.event().action();
+            boolean ownBeforeOthers = plan.disjunct().name().equals(action)
+                    && !event.plans().get(event.plans().size() - 1).disjunct().name().equals(action);
             successors.find(new Successors.Question(plan, event.event().action(), reader.arguments(event, plan),
                     () -> reader.hints(event), state, given, interchangeable, demands), notes, (next, taken, context) -> {
-                        any[0] = true;
                         State kept = after.keep(SymmetryWatch.canonical(from, next));
+                        if (ownBeforeOthers) {
+                            ownSuccessors.add(kept);
+                        } else if (!ownSuccessors.isEmpty() && ownSuccessors.contains(kept)) {
+                            return;
+                        }
+                        any[0] = true;
                         if (histories != null) {
                             histories.step(state, kept, occasion, taken);
                         }

@@ -47,6 +47,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -358,6 +359,19 @@ public final class LoadedSpecification {
     /** Returns the names of the actions, in the order of the next-state relation. */
     public List<String> actions() {
         return model.actions().names();
+    }
+
+    /** Returns the actions that a name in an option stands for: that of this name, and those whose innermost definition has it. */
+    public Set<String> actionsNamed(String name) {
+        return plans.stream().map(Plan::disjunct).filter(disjunct -> disjunct.name().equals(name) || disjunct.innermost().equals(name))
+                .map(NextRelation.Disjunct::name).collect(Collectors.toSet());
+    }
+
+    /** Returns the names of the actions and of their innermost definitions. */
+    public Set<String> actionsAndHelpers() {
+        Set<String> names = new LinkedHashSet<>(actions());
+        plans.forEach(plan -> names.add(plan.disjunct().innermost()));
+        return names;
     }
 
     public Path module() {
