@@ -148,6 +148,28 @@ class MadeLabsTest {
 
     @Test
     @Tag("sweep")
+    void aProofLabIncludesTheModuleOfALemmaOrRefusesIt() throws Exception {
+        Path specs = folder.resolve("own");
+        OutputFile.writeString(specs.resolve("still/Still.cfg"), "SPECIFICATION Spec");
+        OutputFile.writeString(specs.resolve("still/Still.tla"),
+                "---- MODULE Still ----\nVARIABLE x\nLimit == 1\nSpec == x = 0 /\\ [][x' = x]_x\n====\n");
+        OutputFile.writeString(specs.resolve("still/Still_proof.tla"),
+                "---- MODULE Still_proof ----\nEXTENDS Facts, Still\nUSE L\nInvariant == x = 0\nTHEOREM Spec => [](x # 1)\n====\n");
+        String facts = "---- MODULE Facts ----\nLOCAL Limit == 0\nLEMMA L == %s BY DEF Limit\n====\n";
+        Path module = OutputFile.writeString(specs.resolve("still/Facts.tla"), facts.formatted("Limit = 0"));
+        Subject subject = Subject.of("still", specs);
+        assertThatThrownBy(() -> ProveLab.of(subject)).hasMessageContaining("uses the LOCAL definition Limit");
+
+        OutputFile.writeString(module, facts.formatted("ASSUME NEW x \\in {0} PROVE x = 0"));
+        assertThatThrownBy(() -> ProveLab.of(subject)).hasMessageContaining("rename its bound identifiers");
+
+        OutputFile.writeString(module, facts.formatted("ASSUME NEW n \\in {0} PROVE n = 0"));
+        ProveLab.of(subject).write(folder.resolve("lab"));
+        assertThat(folder.resolve("lab").resolve(Lab.FILE)).content().contains("still/Facts.tla");
+    }
+
+    @Test
+    @Tag("sweep")
     void theModulesOfAProofLabHideNoSharedModule() throws Exception {
         Subject subject = Subject.of("ricart-agrawala", SPECS);
         Lab lab = written(ProveLab.of(subject), subject, "prove");

@@ -15,6 +15,7 @@ import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import dev.synod.spec.sany.ResolvedReader;
+import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.manifest.Manifest;
@@ -106,6 +107,17 @@ public final class ProveLab {
                 .toList();
     }
 
+    /** Returns the modules that, with those they use, are all that the proof needs. */
+    private List<Path> givenModules() throws IOException {
+        List<Path> named = Stream.concat(Stream.of(subject.module()), extendedProofs().stream()).toList();
+        List<Path> others = new ArrayList<>(ModuleScan.files(module, List.of()));
+        others.remove(module.toAbsolutePath().normalize());
+        for (Path file : named) {
+            others.removeAll(ModuleScan.files(file, List.of()));
+        }
+        return Stream.concat(named.stream(), others.stream().filter(file -> file.startsWith(subject.specs()))).toList();
+    }
+
     private boolean isOwn(Position position) {
         return position.module().equals(proof.name());
     }
@@ -114,8 +126,9 @@ public final class ProveLab {
         Stream.concat(proof.constants().stream(), proof.variables().stream()).forEach(declared -> give(declared.position()));
         proof.statements().stream().filter(step -> isOwn(step.position()) && (!written || step.claim() instanceof Step.Assume))
                 .forEach(this::read);
+        int extension = IntStream.range(0, lines.size()).filter(i -> lines.get(i).startsWith("EXTENDS")).findFirst().orElseThrow();
         if (!written) {
-            assumeLemmas();
+            assumeLemmas(extension);
         }
         Optional<WrittenInvariance> main = WrittenInvariance.last(proof).filter(any -> written);
         main.map(WrittenInvariance::theorem).ifPresent(this::read);
@@ -126,7 +139,7 @@ public final class ProveLab {
         String folder = "specs/" + subject.path(Objects.requireNonNull(module.getParent())) + "/";
         String file = folder + SOLUTION + ".tla";
         Draft draft = new Draft("Prove " + subject.moduleName());
-        draft.set("specifications", Stream.concat(Stream.of(subject.module()), extendedProofs().stream()).map(subject::path).toList());
+        draft.set("specifications", givenModules().stream().map(subject::path).toList());
         draft.set("handIn", List.of(file));
         List<String> allowed = List.of(CLAIMS, "TLAPS", "FiniteSetTheorems", "NaturalsInduction", "SequenceTheorems");
         long recorded = !subject.manifest().file().endsWith(ManifestReader.FILE_NAME) ? 0
@@ -141,7 +154,6 @@ public final class ProveLab {
                     lemma ? 30.0 / lemmas.size() : (lemmas.isEmpty() ? 100.0 : 70.0) / theorems.size(), "proves", true,
                     Map.of("file", file, "spec", specification, "property", property, "extends", allowed, "totalSeconds", seconds));
         }
-        int extension = IntStream.range(0, lines.size()).filter(i -> lines.get(i).startsWith("EXTENDS")).findFirst().orElseThrow();
         int end = IntStream.range(0, lines.size()).filter(i -> lines.get(i).startsWith("====")).findFirst().orElse(lines.size());
         draft.file(Lab.STARTER + "/" + folder + CLAIMS + ".tla",
                 module(CLAIMS, "\\* The assumptions, lemmas and theorems. This file is given.\n"
@@ -154,7 +166,7 @@ public final class ProveLab {
     }
 
     /** The lemmas about constants are no part of the task. Their proofs are checked and left out, and the cited ones become assumptions. */
-    private void assumeLemmas() {
+    private void assumeLemmas(int extension) throws IOException {
         Map<String, String> proved = Obligations.provedLemmas(module, List.of());
         List<Step> lemmas = ConstantLemmas.written(proof);
         for (Step step : proof.statements()) {
@@ -173,7 +185,9 @@ public final class ProveLab {
                     given.set(new Comments(proof, proof.name()).firstLine(whole) - 1, whole.line());
                     lines.set(whole.line() - 1, "ASSUME " + name.name() + " ==" + statement);
                 } else {
-                    inherited.add("ASSUME" + statement + "\n\n");
+                    String assumption = "ASSUME" + statement + "\n\n";
+                    new InheritedLemmas(proof, folders).check(name, lines.get(extension), assumption);
+                    inherited.add(assumption);
                 }
             }
         }
