@@ -6,6 +6,7 @@ import dev.synod.prove.encoding.sorted.UntranslatableException;
 import dev.synod.prove.instance.Kinds;
 import dev.synod.prove.instance.OwnModels;
 import dev.synod.prove.instance.ProofChecks;
+import dev.synod.prove.obligations.ConstantLemmas;
 import dev.synod.prove.obligations.IgnoredModules;
 import dev.synod.prove.obligations.induction.FiniteSets;
 import dev.synod.prove.obligations.induction.IgnoredCitations;
@@ -166,6 +167,11 @@ public final class Prover {
         InductionResult result = prove(specification, module, library, refuting, each);
         result = result.withObligations(Stream.concat(lemmas.obligations().stream(), result.obligations().stream()).toList())
                 .plusRests(result.rests().isEmpty() ? List.of() : lemmas.rests());
+        List<String> uncited = ConstantLemmas.uncited(specification.resolved());
+        if (!result.isProved() && !uncited.isEmpty()) {
+            result = result.plusNotes(List.of("The induction uses only cited lemmas. If it needs the others, add: USE "
+                    + String.join(", ", uncited)));
+        }
         List<String> ignored = IgnoredModules.of(specification.resolved(), module, library);
         List<Finding> failing = refuting && result.isProved() && replaced.isEmpty() && without.isEmpty()
                 ? OwnModels.failures(specification.resolved(), module, library) : List.of();

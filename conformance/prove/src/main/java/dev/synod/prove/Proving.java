@@ -106,7 +106,7 @@ final class Proving implements AutoCloseable {
 
     private InductionResult result(List<Judgement> judged) {
         return InductionResult.of(specification.root(), judged).withRests(translation.rests(Z3Library.version()))
-                .withNotes(translation.unused.stream().map(u -> "An assumption is not used: " + u).toList());
+                .withNotes(List.copyOf(translation.unused));
     }
 
     /**

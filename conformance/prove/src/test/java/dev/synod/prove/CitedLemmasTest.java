@@ -108,6 +108,28 @@ class CitedLemmasTest {
         assertThat(prove(new Prover(), module).verdict()).isEqualTo(ProofVerdict.UNKNOWN);
     }
 
+    @ParameterizedTest
+    @CsvSource({"x = x, true", "K > 0, false"})
+    void aHypothesisMakesALemmaDefinedAndIsNotAssumed(String property, boolean holds) throws IOException {
+        ProofResult result = prove(new Prover(), module("Rest_proof", """
+                EXTENDS Steps
+                LEMMA Differ == ASSUME K > 0, NEW a \\in Nat, NEW b \\in Nat, a % K # b % K PROVE a # b OBVIOUS
+                USE Differ
+                Invariant == x = 0
+                THEOREM x = 0 /\\ [][x' = x]_x => [](""" + property + ")"));
+
+        assertThat(result.verdict() == ProofVerdict.PROVED).as("%s", result).isEqualTo(holds);
+    }
+
+    @Test
+    void aFailedProofNamesTheLemmasThatItCouldNotUse() throws IOException {
+        ProofResult result = prove(new Prover(), module("Steps_proof", "EXTENDS Steps\n" + LEMMA
+                + "LEMMA Any == ASSUME NEW S, NEW n \\in S PROVE S # {} OBVIOUS\nUSE Any\n" + THEOREM.replace("\\in Nat", "= 1")));
+
+        assertThat(result.notes()).anyMatch(note -> note.endsWith("add: USE Grows"))
+                .anyMatch(note -> note.startsWith("Only the kernel can use the lemma Any"));
+    }
+
     @Test
     void inferenceDoesNotBelieveAnUnprovedLemma() throws IOException {
         List<String> reasons = new ArrayList<>();

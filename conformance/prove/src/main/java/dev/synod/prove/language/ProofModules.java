@@ -8,7 +8,11 @@ import dev.synod.spec.Proof;
 import dev.synod.spec.Specification;
 import dev.synod.spec.Statement;
 import dev.synod.spec.Unit;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -20,9 +24,26 @@ final class ProofModules {
 
     static boolean hasWrittenProofs(Specification specification) {
         List<Unit.Theorem> proved = specification.module().units(Unit.Theorem.class).filter(t -> t.proof().isPresent()).toList();
-        List<Unit.Theorem> written = proved.stream().filter(t -> !(t.proof().get() instanceof Proof.By by) || unfolds(by.evidence()))
-                .toList();
+        List<Unit.Theorem> written = proved.stream().filter(ProofModules::isWritten).toList();
         return written.isEmpty() ? !proved.isEmpty() && !mayBeHints(specification) : !areLemmasOfAnInduction(written, specification);
+    }
+
+    /** Names the first lemma about variables that keeps the induction from a theorem without a proof. */
+    static Optional<Finding> whyNoInduction(Specification specification) {
+        List<Unit.Theorem> invariance = specification.module().units(Unit.Theorem.class).filter(ProofModules::statesInvariance).toList();
+        if (specification.find(specification.root(), ProofModule.INVARIANT).isEmpty()
+                || invariance.stream().anyMatch(ProofModules::isWritten) || invariance.stream().allMatch(t -> t.proof().isPresent())) {
+            return Optional.empty();
+        }
+        return specification.module().units(Unit.Theorem.class).filter(t -> isWritten(t) && !isAboutConstants(t.statement())).findFirst()
+                .map(lemma -> Finding.of(FindingKind.NO_INDUCTION, Place.of(specification.root() + ".tla"),
+                        "automatic induction is not tried, because " + lemma.named().orElse("the lemma at " + lemma.origin())
+                                + " mentions a variable and has a written proof",
+                        "Remove such lemmas, or write a proof of each theorem"));
+    }
+
+    private static boolean isWritten(Unit.Theorem theorem) {
+        return theorem.proof().filter(proof -> !(proof instanceof Proof.By by) || unfolds(by.evidence())).isPresent();
     }
 
     private static boolean unfolds(Proof.Evidence evidence) {

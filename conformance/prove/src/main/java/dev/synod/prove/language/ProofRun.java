@@ -109,6 +109,7 @@ final class ProofRun {
         root = new ModuleProofs(read.resolved(), syntax, settings, pool, session);
         modules.put(syntax.root(), root);
         findings = new ArrayList<>(ProofChecks.of(read.resolved(), module, library, mentionsLiveness(read.resolved())));
+        ProofModules.whyNoInduction(syntax).ifPresent(findings::add);
         root.theorems().values().forEach(this::noteImpureOperators);
         if (session != null) {
             session.begin(read.warnings());

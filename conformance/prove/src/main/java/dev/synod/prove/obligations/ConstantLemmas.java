@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -50,6 +51,13 @@ public final class ConstantLemmas {
             Definition name = step.name();
             return isLemma(step) && name != null && named.contains(name) && !name.source().builtIn();
         }).toList();
+    }
+
+    /** Returns the names of the module's own lemmas that the induction could use if they were cited. */
+    public static List<String> uncited(ResolvedSpec spec) {
+        List<Step> cited = cited(spec);
+        return written(spec).stream().filter(lemma -> !cited.contains(lemma) && formula(lemma).isPresent())
+                .flatMap(lemma -> Stream.ofNullable(lemma.name())).map(Definition::name).toList();
     }
 
     /**

@@ -48,6 +48,7 @@ public enum FindingKind {
     EQUAL_CHOICES(Severity.WARNING),
     FAILING_MODEL(Severity.WARNING),
     IGNORED_CITATION(Severity.WARNING),
+    NO_INDUCTION(Severity.WARNING),
 
     // Traces
     UNLOGGED_VARIABLE(Severity.WARNING),

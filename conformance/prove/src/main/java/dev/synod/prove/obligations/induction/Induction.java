@@ -324,7 +324,9 @@ public final class Induction {
                 needs.addAll(open);
             } catch (UntranslatableException e) {
                 untranslated.add(formula.origin());
-                unused.add(formula.origin() + " " + e.getMessage());
+                boolean isLemma = proof.cited().stream().anyMatch(lemma -> lemma.name().equals(name));
+                unused.add((isLemma ? "Only the kernel can use the lemma " + name + ": " : "An assumption is not used: ")
+                        + formula.origin() + " " + e.getMessage());
             }
         }
 
