@@ -12,10 +12,10 @@ import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.junit.model.Converters.Converter;
-import dev.synod.trace.types.RecordType;
-import dev.synod.trace.types.RecordType.Fields;
 import dev.synod.trace.ValueConversion;
 import dev.synod.trace.types.JdkTypes;
+import dev.synod.trace.types.RecordType;
+import dev.synod.trace.types.RecordType.Fields;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.ParameterizedType;
@@ -31,10 +31,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Spliterators;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -276,16 +279,21 @@ final class JavaValues {
             return fields.values().entrySet().stream().map(e -> e.getKey() + " |-> " + show(e.getValue()))
                     .collect(Collectors.joining(", ", "[", "]"));
         } else if (object instanceof Map<?, ?> map && !map.isEmpty()) {
-            return map.entrySet().stream().map(e -> show(e.getKey()) + " :> " + show(e.getValue())).sorted()
+            return elements(map.entrySet()).map(e -> show(e.getKey()) + " :> " + show(e.getValue())).sorted()
                     .collect(Collectors.joining(" @@ ", "(", ")"));
         } else if (object instanceof Set<?> set) {
-            return set.stream().map(this::show).sorted().collect(Collectors.joining(", ", "{", "}"));
+            return elements(set).map(this::show).sorted().collect(Collectors.joining(", ", "{", "}"));
         } else if (object instanceof Collection<?> list) {
-            return list.stream().map(this::show).collect(Collectors.joining(", ", "<<", ">>"));
+            return elements(list).map(this::show).collect(Collectors.joining(", ", "<<", ">>"));
         } else if (object instanceof Boolean truth) {
             return truth ? "TRUE" : "FALSE";
         }
         return object instanceof Map ? "<<>>" : object instanceof String ? "\"" + object + "\"" : String.valueOf(object);
+    }
+
+    /** After a race, a collection's size may not be the number of its elements, on which its own stream relies. */
+    private static <T> Stream<T> elements(Collection<T> collection) {
+        return StreamSupport.stream(Spliterators.spliteratorUnknownSize(collection.iterator(), 0), false);
     }
 
     /** Reduces an object's outer layer to null, a boolean, an integer, an enum constant, a string, fields, a map or a collection. */

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.AbstractSet;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -158,5 +160,25 @@ class RefusalTest {
                 .run(List.of(), List.of(List.of("Pay(1)"), List.of("Cancel(1)")), List.of())).hasMessageContaining("was not refused");
         assertThatThrownBy(() -> test(Unwilling.class).threads(2).stress().schedules(1).scenarios(20, 1))
                 .hasMessageContaining("was refused although");
+    }
+
+    /** Its state is a set as two racing removals leave it. */
+    static class Corrupted extends Careless {
+        @Override
+        public Map<String, ?> state() {
+            return Map.of("open", open.size() == 2 ? open : new AbstractSet<Integer>() {
+                @Override
+                public Iterator<Integer> iterator() { return List.of(2).iterator(); }
+
+                @Override
+                public int size() { return 0; }
+            });
+        }
+    }
+
+    @Test
+    void aCollectionThatARaceHasCorruptedDoesNotHideTheFailure() {
+        assertThatThrownBy(() -> test(Corrupted.class).threads(2).stress().schedules(1)
+                .run(List.of(), List.of(List.of("Pay(1)"), List.of("Cancel(1)")), List.of())).hasMessageContaining("was not refused");
     }
 }
