@@ -44,9 +44,12 @@ final class LinearizeCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "HISTORY", arity = "1..*",
-            description = "Invocations and completions in JSON or EDN, or a trace whose events have times. Each file is checked alone.")
-    private List<Path> histories;
+    @Parameters(index = "0", paramLabel = "HISTORY",
+            description = "Invocations and completions in JSON or EDN, or a trace whose events have times.")
+    private Path first;
+
+    @Parameters(index = "1..*", paramLabel = "MORE", description = "More histories. Each file is checked alone.")
+    private List<Path> more = new ArrayList<>();
 
     @Option(names = "--spec", paramLabel = "FILE",
             description = "The module, with an action for each kind of call. Default: the one in the trace header.")
@@ -86,6 +89,7 @@ final class LinearizeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        List<Path> histories = Stream.concat(Stream.of(first), more.stream()).toList();
         if (module != null && !Files.isRegularFile(module)) {
             throw new UnusableInputException("--spec", module + " (no such file)", "a module (.tla)", "name its file");
         } else if (timeline != null && histories.size() > 1) {
