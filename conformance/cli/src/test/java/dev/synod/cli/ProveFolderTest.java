@@ -77,4 +77,14 @@ class ProveFolderTest {
         assertThat(prove(0, "--time-limit", "1s")).contains("[unconfirmed-proof]", "Unconfirmed, for any number")
                 .doesNotContain("proved", "Always true");
     }
+
+    @Test
+    void aLemmaThatTurnsOffInductionIsNamed() throws IOException {
+        module("Steady", """
+                VARIABLE x Invariant == x = 0
+                LEMMA Same == x = x OBVIOUS
+                THEOREM x = 0 /\\ [][x' = x]_x => []Invariant""");
+
+        assertThat(prove(3)).contains("because Same mentions a variable", "[no-induction]");
+    }
 }
