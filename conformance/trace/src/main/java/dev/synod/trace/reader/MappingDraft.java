@@ -122,6 +122,11 @@ public final class MappingDraft {
         write();
     }
 
+    /** Does the same for a draft that explains the log. */
+    public void replayed(String outcome) {
+        replayed(outcome, true);
+    }
+
     /** Returns why the draft is of no use as it is; empty if it may be. */
     public Optional<String> failure() {
         return read.isEmpty() && actionField == null ? Optional.of("no field of a line matches an action or a variable")
