@@ -66,7 +66,7 @@ class IncrementalInvariantTest {
         }
         Random random = new Random(SEED);
         Set<String> failed = new HashSet<>();
-        for (int round = 0; round < 5; round++) {
+        for (int round = 0; round < 20; round++) {
             TestTrace trace = TestTrace.of(folder, module + "====\n").judging(names, List.of());
             for (int i = 0; i < 80; i++) {
                 String action = List.of("Add", "Add", "Add", "Add", "Drop", "Limit", "Both").get(random.nextInt(7));
