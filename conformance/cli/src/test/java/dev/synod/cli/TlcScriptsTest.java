@@ -106,4 +106,13 @@ class TlcScriptsTest {
     void aMalformedFlagIsRefused() throws IOException {
         assertThat(tlc("SPECIFICATION Spec", "-dumpTrace", "xml", "out").ending(2)).contains("-dumpTrace", "xml", "json");
     }
+
+    @Tag("sweep")
+    @Test
+    void anUndefinedElementFailsAsWithTlc() throws IOException {
+        CommandRun run = tlc("SPECIFICATION Spec", "--engine", "synod", "-nowarning", "-inv", "\\E i \\in 0..1 : <<x>>[i] = x");
+
+        assertThat(run.out()).contains("undefined for an element", "Error: ");
+        assertThat(run.status()).isNotZero();
+    }
 }

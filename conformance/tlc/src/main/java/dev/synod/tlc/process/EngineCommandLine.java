@@ -1,6 +1,7 @@
 package dev.synod.tlc.process;
 
 import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.engine.EngineRunner;
@@ -86,6 +87,9 @@ final class EngineCommandLine implements ProgressListener {
         if (found.isInputError()) {
             // Editors read these errors in the words of SANY and TLC.
             throw new Declined("the model has an error");
+        } else if (found.warnings().stream().anyMatch(warning -> warning.kind() == FindingKind.UNDEFINED_ELEMENT)) {
+            // TLC may fail there, and a script reads only the exit status.
+            throw new Declined("the body of a quantifier is undefined for an element");
         }
         begin();
         if (warns) {
