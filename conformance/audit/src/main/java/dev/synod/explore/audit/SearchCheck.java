@@ -42,8 +42,6 @@ final class SearchCheck {
     private static final int RUNS_AFTER_DEPARTURE = 3_000;
     private static final int VALIDATED_ONE_IN = 4;
     private static final int FEW_TEST_STEPS = 2_000;
-    private static final int MANY_TEST_STEPS = 12_000;
-    private static final int FOCUSED_STEPS = 72_000;
     private static final long MOST_STATES = 50_000;
 
     private final AlgorithmProvider<?, ?> algorithm;
@@ -99,12 +97,13 @@ final class SearchCheck {
     void testActions(List<Ensemble<?, ?>> instances, List<Script> scripts, boolean thorough, long seed) {
         StepCheck<?, ?> check = new StepCheck<>(algorithm,
                 new StepCheck.Specification(new SpecFolders(List.of(specs)).module(algorithm.spec()), library), false);
-        List<ActionTests<?>> all = ActionTests.find(instances, Faults.ALL, scripts, thorough ? MANY_TEST_STEPS : FEW_TEST_STEPS, seed);
+        int steps = thorough ? ActionTests.THOROUGH_STEPS : FEW_TEST_STEPS;
+        List<ActionTests<?>> all = ActionTests.find(instances, Faults.ALL, scripts, steps, seed);
         all.forEach(tests -> check.tested(tests, seed));
         // An action that reads a set of records has most inputs, and gets a search of its own.
         for (String action : ActionTests.counts(all.stream().<ActionTests<?>>map(ActionTests::withoutRuns).toList()).keySet()) {
             if (thorough && check.result().difference().isEmpty()) {
-                ActionTests.findFor(action, instances, Faults.ALL, scripts, FOCUSED_STEPS, seed)
+                ActionTests.findFor(action, instances, Faults.ALL, scripts, ActionTests.FOCUSED_FACTOR * steps, seed)
                         .forEach(tests -> check.tested(tests, seed));
             }
         }
@@ -114,6 +113,8 @@ final class SearchCheck {
             findings.add(new Finding("varied inputs", "not run: " + result.unsupported().get(), Grade.NOT_RUN));
         } else if (!result.difference().isEmpty()) {
             findings.add(new Finding("varied inputs", "FAILED: code and specification differ", Grade.WRONG));
+        } else if (result.states() == 0) {
+            findings.add(new Finding("varied inputs", "not run: no state was compared", Grade.NOT_RUN));
         } else {
             findings.add(new Finding("varied inputs", "ok", Grade.GOOD, result.states(), null, null, null));
         }

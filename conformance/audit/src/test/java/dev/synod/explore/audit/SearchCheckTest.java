@@ -70,6 +70,14 @@ class SearchCheckTest {
         assertThat(findings.explanations()).anyMatch(line -> line.contains("a search for varied inputs"));
     }
 
+    @Test
+    void withoutAComparedStateTheTestsOfActionsAreNotRun() {
+        Findings findings = new Findings();
+        new SearchCheck(Algorithms.named("raymond"), SPECS, List.of(), failures, findings).testActions(List.of(), List.of(), false, 1);
+
+        assertThat(findings.all()).singleElement().extracting(Finding::grade).isEqualTo(Grade.NOT_RUN);
+    }
+
     private static AlgorithmProvider<?, ?> refusingLateTests() {
         return Variant.performed(new GallagerHumbletSpiraProvider(), "ReceiveTest"::equals, (machine, options, action, arguments) -> {
             Member member = (Member) arguments.get(0);

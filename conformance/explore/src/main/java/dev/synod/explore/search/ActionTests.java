@@ -25,6 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record ActionTests<S extends Record>(Ensemble<S, ?> instance, List<ActionTest<S>> tests, List<ActionTest<S>> recombined) {
+    /** The steps of a thorough search for tests, in grading and in an audit. */
+    public static final int THOROUGH_STEPS = 12_000;
+    /** The search for one action gets so many times the steps of that for all. */
+    public static final int FOCUSED_FACTOR = 6;
+
     private static final int STEPS_PER_RECOMBINED = 30;
     private static final int STEPS_PER_FOCUSED = 8;
 
