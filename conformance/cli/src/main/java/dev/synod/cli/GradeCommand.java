@@ -105,7 +105,7 @@ final class GradeCommand implements Callable<Integer> {
             List<String> schedules = files.schedules(Path.of(Schedules.FOLDER),
                     Words.shell(submission.toString()) + " --lab " + Words.shell(name) + options.arguments());
             if (json) {
-                ObjectNode root = files.json();
+                ObjectNode root = files.json(grader.review());
                 schedules.stream().map(String::strip).forEach(root.putArray("commands")::add);
                 stdout.println(root.toPrettyString());
             } else {
@@ -130,13 +130,13 @@ final class GradeCommand implements Callable<Integer> {
         }
     }
 
-    private static String remark(Grade grade) {
+    private static String remark(Grade grade, List<String> review) {
         if (!grade.refused().isEmpty()) {
             return "  " + grade.refused().get(0);
         } else if (!grade.decided()) {
             return "  unknown";
         }
-        return grade.review().isEmpty() ? "" : "  review: " + String.join(", ", grade.review());
+        return review.isEmpty() ? "" : "  review: " + String.join(", ", review);
     }
 
     private int gradeAll(Lab lab) throws IOException, InterruptedException {
@@ -149,9 +149,10 @@ final class GradeCommand implements Callable<Integer> {
                     + " does not keep submissions from files and the network. Install it, or grade in a disposable container.");
             spec.commandLine().getErr().flush();
         }
-        int graded = course.grade(submission, workers == null ? Runtime.getRuntime().availableProcessors() : Math.max(1, workers), grade -> {
-            grades.add(new GradeFiles(grade).json());
-            stdout.printf("%-30s %4d of %d%s%n", grade.submission(), grade.points(), lab.points(), remark(grade));
+        int threads = workers == null ? Runtime.getRuntime().availableProcessors() : Math.max(1, workers);
+        int graded = course.gradeWithReviews(submission, threads, (grade, review) -> {
+            grades.add(new GradeFiles(grade).json(review));
+            stdout.printf("%-30s %4d of %d%s%n", grade.submission(), grade.points(), lab.points(), remark(grade, review));
             stdout.flush();
         });
         stdout.println(Words.of(graded, "submission") + " graded; the table is " + Words.path(course.table()));

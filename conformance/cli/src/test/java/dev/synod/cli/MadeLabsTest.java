@@ -226,11 +226,11 @@ class MadeLabsTest {
 
     @Test
     @Tag("sweep")
-    void aSpecificationInWhichNoMessageArrivesGetsNothing() throws Exception {
+    void aSpecificationInWhichNoMessageArrivesIsSafeAndNotLive() throws Exception {
         Subject subject = Subject.of("tarry", SPECS);
         Lab lab = written(SpecifyLab.of(subject, List.of()), subject, "specify");
         try (Grader grader = Grader.of(lab, SPECS, Limits.USUAL)) {
-            assertThat(points(lab, grader, "ReceiveToken(p, q, m) ==", "ReceiveToken(p, q, m) == FALSE /\\")).isZero();
+            assertThat(points(lab, grader, "ReceiveToken(p, q, m) ==", "ReceiveToken(p, q, m) == FALSE /\\")).isEqualTo(lab.limit());
         }
         assertThat(lab.folder().resolve(Lab.HANDOUT)).content().contains("- `ReceiveToken(").doesNotContain("- `Takes(");
     }

@@ -68,7 +68,7 @@ class OwnLabTest {
 
         assertThat(grade.at("/criteria/0/points")).isEqualTo(grade.at("/criteria/0/maximum"));
         assertThat(grade.at("/criteria/1/feedback/0").asText()).contains("Fits is violated");
-        assertThat(grade.at("/criteria/0/feedback").toString()).containsOnlyOnce("neither assumed nor graded");
+        assertThat(grade.at("/criteria/0/feedback").toString()).containsOnlyOnce("are not graded");
     }
 
     @Test

@@ -409,7 +409,7 @@ class PrintedStepCommandTest {
             OutputFile.writeString(lab.resolve(Lab.REFERENCE).resolve(file.getKey()), file.getValue());
         }
         String printed = run("grade", lab.resolve(Lab.STARTER), "--lab", "count", "--labs", lab.getParent(), "--specs", folder);
-        assertThat(printed).contains("neither assumed nor graded: WF_x(Next)").doesNotContain("fair.ndjson");
+        assertThat(printed).contains("not graded: WF_x(Next)").doesNotContain("fair.ndjson");
         assertThat(failureOf("accepts", printed)).contains("forbids step 4, Up");
         assertThat(failureOf("rejects", printed)).contains("allows the last step, which is incorrect");
         assertThat(failureOf("holds", printed)).contains("Arrives is violated: the run stays forever");

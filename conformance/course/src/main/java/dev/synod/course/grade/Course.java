@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -53,6 +54,12 @@ public final class Course {
      * @throws InterruptedException if the thread is interrupted; what was graded is in the table
      */
     public int grade(Path submissions, int workers, Consumer<Grade> graded) throws IOException, InterruptedException {
+        return gradeWithReviews(submissions, workers, (grade, review) -> graded.accept(grade));
+    }
+
+    /** Grades as {@link #grade} does, and passes each grade on with its {@link Grader#review reasons for a review}. */
+    public int gradeWithReviews(Path submissions, int workers, BiConsumer<Grade, List<String>> graded)
+            throws IOException, InterruptedException {
         PointsTable table = PointsTable.open(table(), lab);
         Path own = out.toAbsolutePath().normalize();
         if (Files.isDirectory(out) && Files.isSameFile(out, submissions)) {
@@ -76,8 +83,8 @@ public final class Course {
                             Grade grade = grader.grade(folder);
                             write(grade, grader.specs(), folder);
                             synchronized (table) {
-                                table.record(grade);
-                                graded.accept(grade);
+                                table.record(grade, grader.review());
+                                graded.accept(grade, grader.review());
                             }
                         }
                     }

@@ -2,7 +2,6 @@ package dev.synod.course.grade;
 
 import dev.synod.course.judge.Schedules;
 import dev.synod.course.lab.Lab;
-import dev.synod.course.refinement.Review;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -48,12 +47,6 @@ public record Grade(Lab lab, String submission, List<Mark> marks, List<String> r
     /** Returns whether it got all points that there are. */
     public boolean full() {
         return refused.isEmpty() && marks.stream().allMatch(Mark::full);
-    }
-
-    /** Returns why a teacher should look at the points that were given, in a few words each. */
-    public List<String> review() {
-        return marks.stream().filter(Mark::full).flatMap(mark -> mark.story().stream()).flatMap(line -> Review.of(line).stream())
-                .distinct().sorted().map(Review::remark).toList();
     }
 
     /** Returns whether all is certain. */

@@ -64,13 +64,19 @@ public final class GradeFiles {
         return lines;
     }
 
+    /** Returns the grade as JSON, with the grader's reasons for a review. */
+    public ObjectNode json(List<String> review) {
+        ObjectNode root = json();
+        review.forEach(root.putArray("review")::add);
+        return root;
+    }
+
     /** Returns the grade as {@code synod grade --json} prints it. */
     public ObjectNode json() {
         ObjectNode root = JSON.createObjectNode().put("lab", grade.lab().name()).put("submission", grade.submission())
                 .put("points", grade.points()).put("maximum", grade.lab().points()).put("decided", grade.decided())
                 .put("limited", grade.limited().isPresent()).put("isolation", grade.isolation());
         grade.refused().forEach(root.putArray("refused")::add);
-        grade.review().forEach(root.putArray("review")::add);
         ArrayNode criteria = root.putArray("criteria");
         for (Mark mark : grade.marks()) {
             Criterion criterion = mark.criterion();

@@ -8,6 +8,7 @@ import dev.synod.course.judge.Replayers;
 import dev.synod.course.lab.Criterion;
 import dev.synod.course.lab.Lab;
 import dev.synod.course.lab.Specifications;
+import dev.synod.course.refinement.LimitedCheck;
 import dev.synod.course.refinement.Review;
 import dev.synod.course.submission.ForeignCode;
 import dev.synod.course.submission.Limits;
@@ -26,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +47,7 @@ public final class Grader implements Closeable {
     private final Sandbox sandbox;
     private final TrustedMachines trusted;
     private final Replayers replayers;
+    private final Set<Review> reviews = EnumSet.noneOf(Review.class);
 
     private Grader(Lab lab, Path specifications, Limits limits, boolean versions) throws IOException {
         this.lab = lab;
@@ -101,6 +104,7 @@ public final class Grader implements Closeable {
 
     /** Grades files. Code that is the project's own runs in this process, which is faster, unless it is mixed with the reference. */
     Grade grade(Submission submission, boolean own) throws IOException, InterruptedException {
+        reviews.clear();
         try {
             Map<String, byte[]> classes = compiled(submission);
             ForeignCode.Findings findings = ForeignCode.in(classes, trusted.given().keySet());
@@ -122,6 +126,7 @@ public final class Grader implements Closeable {
                 }
                 unreached = coverage.unreached(machines.reached());
                 difference = machines.difference();
+                reviews.addAll(replayers.reviews());
             } finally {
                 replayers.beginSubmission(null);
             }
@@ -141,15 +146,21 @@ public final class Grader implements Closeable {
         }
     }
 
+    /** Returns why a teacher should look at the points of the last grade, in a few words each. */
+    public List<String> review() {
+        return reviews.stream().map(Review::remark).toList();
+    }
+
     /** Names the branches that never ran at the criterion that gives most points for the whole code. */
-    private static void noteUnreached(List<Mark> marks, List<String> unreached) {
+    private void noteUnreached(List<Mark> marks, List<String> unreached) {
         Optional<Mark> most = marks.stream().filter(Mark::full)
                 .filter(mark -> !mark.criterion().settings().has("file") && !mark.criterion().settings().has("actions"))
                 .max(Comparator.comparingInt(Mark::points));
         if (most.isPresent() && !unreached.isEmpty()) {
             Mark mark = most.get();
             List<String> story = new ArrayList<>(mark.story());
-            story.add(Review.UNREACHED.line(Printable.line("A branch never ran, so it is not tested: " + String.join(", ", unreached))));
+            reviews.add(Review.UNREACHED);
+            story.add(LimitedCheck.line(Printable.line("A branch never ran, so it is not tested: " + String.join(", ", unreached))));
             marks.set(marks.indexOf(mark), new Mark(mark.criterion(), mark.points(), true, story, mark.run(), mark.part()));
         }
     }
@@ -217,6 +228,7 @@ public final class Grader implements Closeable {
     }
 
     private Grade refused(String name, List<String> reasons) {
+        reviews.clear();
         List<Mark> marks = lab.criteria().stream()
                 .map(criterion -> new Mark(criterion, 0, true, List.of("Not judged: " + reasons.get(0)), Optional.empty(),
                         Optional.empty())).toList();

@@ -123,8 +123,8 @@ final class PointsTable {
         return missing.stream().distinct().sorted().toList();
     }
 
-    /** Enters a grade and writes the table. */
-    void record(Grade grade) throws IOException {
+    /** Enters a grade with the reasons for a review, and writes the table. */
+    void record(Grade grade, List<String> reasons) throws IOException {
         String name = cell(grade.submission());
         Optional<Integer> existing = rowOf(name);
         List<String> row = new ArrayList<>(existing.map(rows::get).orElse(List.of()));
@@ -135,7 +135,7 @@ final class PointsTable {
             row.set(header.indexOf(title(lab.criteria().get(i).id())), Integer.toString(grade.marks().get(i).points()));
         }
         String unconfirmed = grade.marks().stream().anyMatch(Mark::unconfirmed) ? "leaves the specification; no violation found" : "";
-        String review = grade.review().isEmpty() ? "" : "review: " + String.join(", ", grade.review());
+        String review = reasons.isEmpty() ? "" : "review: " + String.join(", ", reasons);
         String undecided = !grade.decided() ? UNDECIDED
                 : Stream.of(grade.limited().orElse(unconfirmed), review).filter(text -> !text.isEmpty()).collect(Collectors.joining("; "));
         row.set(header.indexOf(REMARK), cell(grade.refused().isEmpty() ? undecided : grade.refused().get(0).replaceAll("\\p{Cntrl}", " ")));

@@ -1,7 +1,6 @@
 package dev.synod.course.judge;
 
 import dev.synod.course.refinement.LimitedCheck;
-import dev.synod.course.refinement.Review;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -90,7 +89,7 @@ public record Finding(int share, boolean decided, List<String> story, Optional<b
 
     /** Returns the lines of some feedback that say what was not checked. They are shown even with all points. */
     public static List<String> limits(List<String> story) {
-        return story.stream().filter(line -> LimitedCheck.is(line) || Review.of(line).isPresent()).toList();
+        return story.stream().filter(LimitedCheck::is).toList();
     }
 
     /** Returns whether some feedback is that of a file which could not be evaluated. */

@@ -60,7 +60,7 @@ final class Progress implements Judge {
         return Searches.wrong(one, search(one).goal(instance -> {
             Formulas.Listed listed = new Formulas(one, instance).of(Formulas.UNDER_LOAD).orElseThrow();
             return new LivenessGoal(listed.states(), listed.claims(), ProgressGoal.requests(one, instance));
-        }).runUnderLoad(ReferenceTests.allPass(one) ? 1 : runs(one) / FURTHER_ONE_IN), "");
+        }).runUnderLoad(runs(one) / FURTHER_ONE_IN), "");
     }
 
     private static Optional<Finding> afterFailedTests(Case one) {

@@ -2,6 +2,7 @@ package dev.synod.course.judge;
 
 import dev.synod.course.lab.Criterion;
 import dev.synod.course.observe.ChangedSteps;
+import dev.synod.course.refinement.LimitedCheck;
 import dev.synod.course.refinement.Review;
 import dev.synod.explore.search.ActionTests;
 import dev.synod.explore.search.Faults;
@@ -28,10 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class ReferenceTests {
     /** The steps of the search for tests, for each run that the lab's own search has. */
     private static final int STEPS_PER_RUN = 20;
-    private static final int MOST_RUNS = 600;
     /** An action that fails a recombined test, and fewer reachable ones than this, gets a longer search of its own. */
     private static final int ENOUGH_FAILURES = 10;
-    private static final int LONGER = 6;
 
     private ReferenceTests() {
     }
@@ -41,10 +40,16 @@ final class ReferenceTests {
         return failed(one, Searches.faults(one, one.algorithm()));
     }
 
-    /** Says if a search was cut short. For code that takes the reference's steps, that limit is the lab's usual one. */
+    /** Says if a search that gives points was cut short, and asks for a review where that matters. */
     static List<String> limits(Case one, SearchResult result) {
-        return !result.isCutShort() || allPass(one) ? List.of()
-                : List.of(Review.CUT_SHORT.line("The search was cut short after " + result.extent() + ", since states seldom repeat"));
+        if (!result.isCutShort()) {
+            return List.of();
+        }
+        // The largest instances reach the limit with the reference too, and a remark on every grade would tell a teacher nothing.
+        if (result.isMostlyOmitted() || !allPass(one)) {
+            one.replayers().review(Review.CUT_SHORT);
+        }
+        return List.of(LimitedCheck.line("The search was cut short after " + result.extent() + ", since states seldom repeat."));
     }
 
     /** Returns the tests that the submission fails and that a criterion can use, for the criterion's machines. */
@@ -85,7 +90,7 @@ final class ReferenceTests {
     }
 
     /** Returns whether the submission was tested, and takes the reference's steps in all tests. */
-    static boolean allPass(Case one) {
+    private static boolean allPass(Case one) {
         return !failed(one).isEmpty() && failedActions(one).isEmpty();
     }
 
@@ -148,11 +153,11 @@ final class ReferenceTests {
             int usual = instances.stream().mapToInt(instance -> instance.nodes().size()).filter(size -> size > 2).min().orElse(2);
             instances = ScheduleSearch.instances(one.algorithm(), List.of(usual + 2), one.settings().map("options"), seed);
         }
-        int runs = (int) Math.min(MOST_RUNS, one.settings().number(Searches.RUNS, MOST_RUNS));
+        int steps = (int) Math.min(ActionTests.THOROUGH_STEPS, STEPS_PER_RUN * one.settings().number(Searches.RUNS, Safe.RUNS));
         try {
             Faults faults = Searches.faults(one, reference);
-            return focus == null ? ActionTests.find(instances, faults, Searches.scripts(one), STEPS_PER_RUN * runs, seed)
-                    : ActionTests.findFor(focus, instances, faults, Searches.scripts(one), LONGER * STEPS_PER_RUN * runs, seed);
+            return focus == null ? ActionTests.find(instances, faults, Searches.scripts(one), steps, seed)
+                    : ActionTests.findFor(focus, instances, faults, Searches.scripts(one), ActionTests.FOCUSED_FACTOR * steps, seed);
         } catch (FailedMachineException e) {
             throw one.settings().wrong("a reference that fails (" + e.getMessage() + ")", "one without exceptions", "correct it");
         }

@@ -3,9 +3,11 @@ package dev.synod.course.judge;
 import static dev.synod.course.judge.LabTraces.INSTANCES;
 import static dev.synod.course.judge.LabTraces.PROBES;
 
+import dev.synod.course.refinement.Comparison.Caveat;
 import dev.synod.course.refinement.Comparison.Check;
 import dev.synod.course.refinement.Comparison.Outcome;
 import dev.synod.course.refinement.OwnRun;
+import dev.synod.course.refinement.Review;
 import dev.synod.course.submission.SpecificationProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,6 +26,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Refines implements Judge {
     private static final int STATES = 2_000;
+    private static final Outcome TOO_LITTLE = new Outcome(false, true, List.of("No step is wrong, but it allows too little to count: "
+            + "it lacks an action, or never changes an observed variable."), Optional.empty(), Caveat.VACUOUS);
 
     private final Check check;
 
@@ -62,6 +66,9 @@ final class Refines implements Judge {
         if (one.replayers().known(question(one, check)) == null) {
             judgeAll(one);
         }
+        if (one.replayers().cutShort().contains(question(one, check))) {
+            one.replayers().review(Review.CUT_SHORT);
+        }
         return one.replayers().known(question(one, check));
     }
 
@@ -96,7 +103,12 @@ final class Refines implements Judge {
                     break;
                 }
             }
-            outcomes.forEach((asked, all) -> one.replayers().keep(question(one, asked), finding(one, all)));
+            outcomes.forEach((asked, all) -> {
+                Finding finding = one.replayers().keep(question(one, asked), finding(one, all));
+                if (finding.share() == Finding.ALL && all.stream().anyMatch(outcome -> outcome.caveat() == Caveat.CUT_SHORT)) {
+                    one.replayers().cutShort().add(question(one, asked));
+                }
+            });
         } catch (SpecificationProcess.NoAnswerException e) {
             // A counterexample in an earlier instance stands, and says more than the error.
             for (Check asked : checks) {
@@ -107,13 +119,16 @@ final class Refines implements Judge {
     }
 
     private static boolean fails(List<Outcome> outcomes) {
-        return outcomes.stream().anyMatch(outcome -> outcome.decided() && !outcome.right() && !outcome.vacuous());
+        return outcomes.stream().anyMatch(outcome -> outcome.decided() && !outcome.right() && outcome.caveat() != Caveat.VACUOUS);
     }
 
     /** A specification that is only stricter keeps its points if it does the work in one instance. Probes do not test that. */
-    private static Finding finding(Case one, List<Outcome> all) {
+    private static Finding finding(Case one, List<Outcome> found) {
+        boolean gradesLiveness = one.lab().criteria().stream().anyMatch(other -> other.kind().equals(kind(Check.LIVE)));
+        List<Outcome> all = found.stream().map(outcome -> outcome.caveat() == Caveat.INCOMPLETE && !gradesLiveness ? TOO_LITTLE : outcome)
+                .toList();
         boolean works = all.stream().limit(one.settings().texts(INSTANCES, List.of()).size()).anyMatch(Outcome::right);
-        List<Outcome> outcomes = all.stream().filter(outcome -> !(works && outcome.vacuous())).toList();
+        List<Outcome> outcomes = all.stream().filter(outcome -> !(works && outcome.caveat() == Caveat.VACUOUS)).toList();
         Optional<Outcome> wrong = outcomes.stream().filter(outcome -> !outcome.right()).max(Comparator.comparing(Outcome::decided));
         if (wrong.isEmpty()) {
             return Finding.part(Finding.ALL, outcomes.stream().flatMap(outcome -> outcome.story().stream()).distinct().toList());

@@ -1,6 +1,7 @@
 package dev.synod.course.judge;
 
 import dev.synod.course.observe.ObservedSpec;
+import dev.synod.course.refinement.Review;
 import dev.synod.course.submission.SpecificationProcess;
 import dev.synod.course.submission.StateGraph;
 import dev.synod.engine.model.ModuleSource;
@@ -13,9 +14,12 @@ import dev.synod.runtime.Machine;
 import dev.synod.tlc.SharedModules;
 import java.io.Closeable;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +33,8 @@ public final class Replayers implements Closeable {
     private final Map<Integer, Replayer> replayers = new HashMap<>();
     private final LoadedSpecs loaded = new LoadedSpecs();
     private final Map<Object, Finding> findings = new HashMap<>();
+    private final Set<Object> cutShort = new HashSet<>();
+    private final Set<Review> reviews = EnumSet.noneOf(Review.class);
     private final Map<Object, StateGraph> graphs = new HashMap<>();
     private final Map<Path, ModuleSource> modules = new HashMap<>();
     private final Map<List<Object>, ObservedSpec> observed = new HashMap<>();
@@ -42,6 +48,22 @@ public final class Replayers implements Closeable {
     /** Begins a submission, whose actions are compared with those of a reference; with null they are not. */
     public void beginSubmission(AlgorithmProvider<?, ?> reference) {
         tests.begin(reference);
+        reviews.clear();
+    }
+
+    /** Notes why a teacher should look at points that the present submission gets. */
+    void review(Review reason) {
+        reviews.add(reason);
+    }
+
+    /** Returns the reasons that were noted since the submission began. */
+    public Set<Review> reviews() {
+        return Set.copyOf(reviews);
+    }
+
+    /** Returns the questions whose kept findings rest on a search that was cut short. */
+    Set<Object> cutShort() {
+        return cutShort;
     }
 
     /** Returns the lab's tests of single actions. */

@@ -1,5 +1,6 @@
 package dev.synod.course.judge;
 
+import dev.synod.course.refinement.LimitedCheck;
 import dev.synod.course.refinement.Review;
 import dev.synod.explore.search.ActionTests;
 import dev.synod.explore.search.ScheduleSearch;
@@ -65,7 +66,11 @@ final class Safe implements Judge {
 
     private static List<String> differences(Case one) {
         List<String> actions = ReferenceTests.failedActions(one);
-        return actions.isEmpty() ? List.of() : List.of(Review.DIFFERS.line("In some states, the steps of " + String.join(", ", actions)
+        if (actions.isEmpty()) {
+            return List.of();
+        }
+        one.replayers().review(Review.DIFFERS);
+        return List.of(LimitedCheck.line("In some states, the steps of " + String.join(", ", actions)
                 + " are not those of the lab's solution."));
     }
 

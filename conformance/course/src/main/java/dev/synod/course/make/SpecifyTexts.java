@@ -137,10 +137,10 @@ record SpecifyTexts(Subject subject, ResolvedSpec spec, Set<String> observed, Li
                 With the constants of each example, your specification and the lab's are compared by the values of their mappings. Each
                 must allow all behaviours of the other, and yours must keep the properties.%s
                 Where the algorithm goes on, yours must be able to go on too, whatever the values of its own variables.
-                Fairness in `Spec` is not graded: a liveness property counts as violated if no fairness could establish it. Where a constant
-                is a finite set instead of an infinite one, a step that needs a value outside it must be disabled. A specification
-                that allows hardly any of the algorithm's behaviours is not live. If it also has a wrong step, lacks an action or never
-                changes an observed variable, it gets points only for the examples. So does one with more wrong steps than right ones.
+                `Spec` needs no fairness: liveness must hold under the algorithm's fairness, together with any that you state. Where a
+                constant is a finite set instead of an infinite one, a step that needs a value outside it must be disabled. A specification
+                that allows hardly any of the algorithm's behaviours is not live. If it also has a wrong step, or no step at all,
+                it gets points only for the examples. So does one with more wrong steps than right ones.
                 """.formatted(subject.title(), subject.description(), file, variables, actions, definitions,
                         hasHidden ? " Other values of the constants are tried too." : "")
                 + new FiniteChoices(subject).section();

@@ -3,8 +3,11 @@ package dev.synod.course.refinement;
 import dev.synod.course.observe.Claim;
 import dev.synod.course.observe.Timeline;
 import dev.synod.course.refinement.MappedSpec.Node;
+import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.value.Atoms;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.spec.finding.Finding;
@@ -48,17 +51,28 @@ public final class Comparison {
         LIVE
     }
 
+    /** What limits the meaning of an outcome. */
+    public enum Caveat {
+        /** Nothing. */
+        NONE,
+        /** It is right as far as a search came. */
+        CUT_SHORT,
+        /** It is right, and allows so little that it deserves points only if the lab also grades {@link Check#LIVE}. */
+        INCOMPLETE,
+        /** Its only fault is that it allows too little in this instance, which another instance can make up for. */
+        VACUOUS
+    }
+
     /**
      * The result of a check.
      *
      * @param decided false if a limit was reached
      * @param run     a run of the submission that shows what is wrong
-     * @param vacuous whether the only fault is that it allows too little in this instance, which another instance can make up for
      */
-    public record Outcome(boolean right, boolean decided, List<String> story, Optional<OwnRun> run, boolean vacuous) {
-        /** Creates an outcome that is not vacuous. */
+    public record Outcome(boolean right, boolean decided, List<String> story, Optional<OwnRun> run, Caveat caveat) {
+        /** Creates an outcome without a caveat. */
         public Outcome(boolean right, boolean decided, List<String> story, Optional<OwnRun> run) {
-            this(right, decided, story, run, false);
+            this(right, decided, story, run, Caveat.NONE);
         }
 
         /** Creates an outcome without a run. */
@@ -67,7 +81,7 @@ public final class Comparison {
         }
 
         Outcome plus(List<String> notes) {
-            return new Outcome(right, decided, Stream.concat(story.stream(), notes.stream()).toList(), run, vacuous);
+            return new Outcome(right, decided, Stream.concat(story.stream(), notes.stream()).toList(), run, caveat);
         }
 
         static Outcome wrong(String why) {
@@ -155,16 +169,65 @@ public final class Comparison {
                         missing.getValue().path())))
                 .orElseGet(() -> liveness(reference, liveness, refines.counterexample(), mostStates, seed)));
         boolean stricter = refines.outcome().right();
+        // Only then do its steps correspond to the reference's actions.
+        if (stricter || allows.outcome().right()) {
+            outcomes.computeIfPresent(Check.LIVE, (check, live) -> live.right() ? starved(reference, liveness, mostStates, live) : live);
+        }
         boolean refinesWithAllActions = stricter && common.missingAction().isEmpty();
         Optional<Outcome> idle = allows.outcome().right() ? Optional.empty() : idle(reference, mostStates);
-        Optional<Outcome> empty = allows.outcome().right() ? Optional.empty()
-                : idle.or(() -> unrelated(reference, mostStates, refinesWithAllActions))
-                        .map(little -> new Outcome(false, true, little.story(), Optional.empty(), stricter));
-        // Allowing few behaviours, and no wrong one, is a lack of progress. It must not cost more than being unsafe.
-        Set<Check> lost = refinesWithAllActions && idle.isEmpty() ? Set.of(Check.LIVE) : outcomes.keySet();
-        empty.or(() -> common.forbidsTooLittle().filter(why -> !stricter).map(Outcome::wrong)).ifPresent(
-                worthless -> outcomes.replaceAll((check, outcome) -> outcome.right() && lost.contains(check) ? worthless : outcome));
+        Optional<Outcome> little = allows.outcome().right() ? Optional.empty()
+                : idle.or(() -> unrelated(reference, mostStates, refinesWithAllActions));
+        if (stricter) {
+            little.ifPresent(why -> discount(outcomes, why.story(), refinesWithAllActions && idle.isEmpty(), mostStates));
+        } else {
+            little.or(() -> common.forbidsTooLittle().map(Outcome::wrong))
+                    .ifPresent(worthless -> outcomes.replaceAll((check, outcome) -> outcome.right() ? worthless : outcome));
+        }
         return outcomes;
+    }
+
+    /** Allowing few behaviours, and no wrong one, is a lack of progress. Unless nothing happens, it costs no more than being unsafe. */
+    private void discount(Map<Check, Outcome> outcomes, List<String> why, boolean complete, int mostStates) {
+        boolean moves = complete || !changing(submitted, mostStates).isEmpty();
+        outcomes.replaceAll((check, outcome) -> {
+            if (!outcome.right()) {
+                return outcome;
+            } else if (check == Check.LIVE || !moves) {
+                return new Outcome(false, true, why, Optional.empty(), Caveat.VACUOUS);
+            }
+            return complete ? outcome : new Outcome(true, true, outcome.story(), Optional.empty(), Caveat.INCOMPLETE);
+        });
+    }
+
+    /** Checks under the reference's fairness those properties that the reference itself passes in this way. */
+    private Outcome starved(MappedSpec reference, List<String> liveness, int mostStates, Outcome otherwise) {
+        if (liveness.isEmpty()) {
+            return otherwise;
+        }
+        Starvation search = new Starvation(submitted, reference, mostStates);
+        List<String> notes = new ArrayList<>();
+        for (String property : liveness) {
+            String unchecked = property + " was not checked for starvation: ";
+            try {
+                Optional<Starvation.Lasso> lasso = search.violation(property);
+                if (lasso.isPresent() && new Starvation(reference, reference, mostStates).violation(property).isEmpty()) {
+                    return starving(property, lasso.get());
+                }
+                lasso.ifPresent(any -> notes.add(LimitedCheck.line(unchecked + "the lab's modules lack the fairness that it needs.")));
+            } catch (EvalException | LimitException e) {
+                notes.add(LimitedCheck.line(unchecked + Evaluation.message(e)));
+            }
+        }
+        return notes.isEmpty() ? otherwise : new Outcome(true, true, otherwise.story(), Optional.empty(), Caveat.CUT_SHORT).plus(notes);
+    }
+
+    private Outcome starving(String property, Starvation.Lasso lasso) {
+        String what = property + " is violated in this behaviour, which meets the algorithm's fairness and yours";
+        List<Value> views = new ArrayList<>(lasso.views());
+        if (lasso.loop() < views.size() - 1) {
+            views.add(views.get(lasso.loop()));
+        }
+        return new Outcome(false, true, counterexamples.lasso(what, views, lasso.loop()), counterexamples.following(what, views));
     }
 
     /** Returns a definition of the submitted module. */
@@ -253,9 +316,10 @@ public final class Comparison {
             return new Included(wrong(otherwise, included, difference.get()), difference.get().path());
         }
         List<String> story = inclusion.wasExhaustive() ? List.of(instance.label() + ": no difference in any behaviour.")
-                : List.of(instance.label() + ": no difference in the first " + mostStates
-                        + " states, on short random walks, and on one of " + walk.extent() + LimitedCheck.CUT_SHORT);
-        return new Included(new Outcome(true, true, story), List.of());
+                : List.of(LimitedCheck.line(instance.label() + ": no difference in the first " + mostStates
+                        + " states, on short random walks, and on one of " + walk.extent() + "; not exhaustive."));
+        Caveat caveat = inclusion.wasExhaustive() ? Caveat.NONE : Caveat.CUT_SHORT;
+        return new Included(new Outcome(true, true, story, Optional.empty(), caveat), List.of());
     }
 
     /** A specification that does nothing would keep every invariant and refine every other. */

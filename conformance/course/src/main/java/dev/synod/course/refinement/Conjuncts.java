@@ -40,7 +40,7 @@ public final class Conjuncts {
                 .flatMap(definition -> of(definition.body())).filter(Conjuncts::isLiveness)
                 .map(conjunct -> spec.text(conjunct.position()).replaceAll("\\s+", " ")).distinct().collect(Collectors.joining("; "));
         return conjuncts.isEmpty() ? List.of() : List.of(LimitedCheck.line(
-                "Fairness and liveness in " + name + " are neither assumed nor graded: " + Printable.line(conjuncts, LONGEST)));
+                "Fairness and liveness in " + name + " are not graded: " + Printable.line(conjuncts, LONGEST)));
     }
 
     private static boolean isLiveness(Expr conjunct) {

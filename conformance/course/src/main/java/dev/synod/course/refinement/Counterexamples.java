@@ -36,15 +36,19 @@ record Counterexamples(MappedSpec submitted, Example instance) {
     /** Returns a heading, and the steps of a behaviour of either specification. */
     List<String> lines(String what, MappedSpec spec, List<Node> path) {
         int first = path.size() > MOST_STEPS ? path.size() - 1 - LAST_STEPS : 0;
-        List<String> lines = new ArrayList<>(List.of(what + " (with the constants of " + instance.name() + "):",
-                Printable.line("  constants " + new TreeMap<>(instance.constants()), LONGEST_LINE),
-                first == 0 ? "  initially" : "  after " + first + " steps"));
+        List<String> lines = new ArrayList<>(heading(what));
+        lines.add(first == 0 ? "  initially" : "  after " + first + " steps");
         lines.addAll(changes(spec, null, path.get(first).view));
         for (int i = first + 1; i < path.size(); i++) {
             lines.add("  " + i + "  " + spec.action(path.get(i - 1), path.get(i)));
             lines.addAll(changes(spec, path.get(i - 1).view, path.get(i).view));
         }
         return lines;
+    }
+
+    private List<String> heading(String what) {
+        return List.of(what + " (with the constants of " + instance.name() + "):",
+                Printable.line("  constants " + new TreeMap<>(instance.constants()), LONGEST_LINE));
     }
 
     static List<String> changes(MappedSpec spec, @Nullable Value before, Value after) {
@@ -82,6 +86,17 @@ record Counterexamples(MappedSpec submitted, Example instance) {
     Optional<OwnRun> looping(String property, FairEnds.Lasso lasso) {
         return written(lasso.states(),
                 Map.of("violates", dev.synod.trace.Value.of(property), "loop", dev.synod.trace.Value.of(lasso.loop())));
+    }
+
+    /** Returns a heading and the changes along a lasso of views, whose last view is again that of the loop. */
+    List<String> lasso(String what, List<Value> views, int loop) {
+        List<String> lines = new ArrayList<>(heading(what));
+        for (int i = 0; i < views.size(); i++) {
+            lines.add(i == 0 ? "  initially" : "  step " + i);
+            lines.addAll(changes(submitted, i == 0 ? null : views.get(i - 1), views.get(i)));
+        }
+        lines.add(loop == views.size() - 1 ? "  It may stay here forever." : "  The steps from " + (loop + 1) + " on may repeat forever.");
+        return lines;
     }
 
     /** Searches depth first, among the states that the comparison has expanded, so that nothing more is evaluated. */

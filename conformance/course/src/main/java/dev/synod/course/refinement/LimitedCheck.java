@@ -8,14 +8,11 @@ import org.jspecify.annotations.NullMarked;
 public final class LimitedCheck {
     private static final String ID = " [" + FindingKind.LIMITED_CHECK.id() + "]";
 
-    /** Ends the line of a search that has stopped at a limit. */
-    public static final String CUT_SHORT = "; not exhaustive." + ID;
-
     private LimitedCheck() {
     }
 
     /** Returns the line for a message. */
-    static String line(String message) {
+    public static String line(String message) {
         return message + ID;
     }
 

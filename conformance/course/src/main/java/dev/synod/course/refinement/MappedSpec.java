@@ -7,6 +7,8 @@ import dev.synod.engine.State;
 import dev.synod.engine.TemporalFormula;
 import dev.synod.engine.checks.LoadRequest;
 import dev.synod.engine.checks.Tool;
+import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.liveness.Liveness;
 import dev.synod.engine.model.Behaviour;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
@@ -234,6 +236,18 @@ public final class MappedSpec {
     /** Returns a definition of this module, to be evaluated in the {@link #state states} of views. */
     Claim claim(String name) {
         return claims.computeIfAbsent(name, key -> new Claim(key, Model.formula(model.engine(), key), evaluator.evaluator()));
+    }
+
+    Evaluator evaluator() {
+        return evaluator.evaluator();
+    }
+
+    /** Translates the liveness part of a definition, to be checked under some conditions WF and SF. */
+    Liveness liveness(String name, List<Item> fairness) {
+        List<Model.Temporal> parts = TemporalFormula.of(Model.formula(model.engine(), name), model.engine(), evaluator()).rest().stream()
+                .map(part -> new Model.Temporal(name, part)).toList();
+        return new Liveness(new Model(model.engine(), model.behaviour(), model.actions(), List.of(), parts, fairness, List.of(), List.of(),
+                null, List.of(), false), evaluator());
     }
 
     /** Returns the state in which the variables have the values of a view's fields. */

@@ -169,7 +169,7 @@ public final class SpecificationHost {
                     Wire.text(out, run.get().module());
                     Wire.text(out, run.get().configuration());
                 }
-                out.writeBoolean(one.getValue().vacuous());
+                Wire.text(out, one.getValue().caveat().name());
             }
         });
     }

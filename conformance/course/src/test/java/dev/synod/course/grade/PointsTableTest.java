@@ -46,7 +46,7 @@ class PointsTableTest {
 
         PointsTable table = PointsTable.open(file, lab);
         assertThat(table.missing(List.of("Zoë", "Ada"))).containsExactly("Ada");
-        table.record(grade("Ada", true));
+        table.record(grade("Ada", true), List.of());
 
         assertThat(Files.readString(file, charset).replace("\"", "").replace(separator, ",")).isEqualTo((mark ? "\uFEFF" : "")
                 + "Autumn term\r\n\r\nemail,submission,points,giving,taking,every-run,remark\r\n,Ada,3,1,1,1,\r\n"
@@ -60,7 +60,7 @@ class PointsTableTest {
         Files.writeString(file, header + "\nada,100,10,25,15,10,15,10,15,,late\n");
 
         PointsTable table = PointsTable.open(file, lab);
-        table.record(grade("bert", true));
+        table.record(grade("bert", true), List.of());
 
         assertThat(Files.readString(file).replace("\"", "")).isEqualTo(header + ",,safety,progress\nada,100,10,25,15,10,15,10,15,,late\n"
                 + "bert,9,1,1,1,1,1,1,1,,,1,1\n");
@@ -84,14 +84,14 @@ class PointsTableTest {
 
         PointsTable table = PointsTable.open(file, lab);
         assertThat(table.missing(List.of("=x", "ada", "bob"))).containsExactly("ada");
-        table.record(grade("ada", true));
+        table.record(grade("ada", true), List.of());
 
         assertThat(Files.readAllLines(file)).hasSize(4).containsAll((HEADER + rows).lines().toList());
     }
 
     @Test
     void anotherLabWithTheSameCriteriaIsRefused() throws IOException {
-        PointsTable.open(file, lab).record(grade("ada", true));
+        PointsTable.open(file, lab).record(grade("ada", true), List.of());
         LabSkeleton.write(folder.resolve("second"));
         Lab second = Lab.read(folder.resolve("second"));
 
@@ -104,7 +104,7 @@ class PointsTableTest {
         for (int i = 0; i < names.size(); i++) {
             PointsTable table = PointsTable.open(file, lab);
             assertThat(table.missing(names)).containsExactlyInAnyOrderElementsOf(names.subList(i, names.size()));
-            table.record(grade(names.get(i), true));
+            table.record(grade(names.get(i), true), List.of());
         }
         assertThat(PointsTable.open(file, lab).missing(names)).isEmpty();
     }
@@ -128,8 +128,8 @@ class PointsTableTest {
     @Test
     void undecidedGradesAreNamed() throws IOException {
         PointsTable table = PointsTable.open(file, lab);
-        table.record(grade("ada", true));
-        table.record(grade("bert", false));
+        table.record(grade("ada", true), List.of());
+        table.record(grade("bert", false), List.of());
 
         assertThat(PointsTable.open(file, lab).undecided()).containsExactly("bert");
     }

@@ -88,8 +88,14 @@ class SubtleMistakesTest {
         LabSkeleton.write(folder.resolve("token"));
         Lab lab = Lab.read(folder.resolve("token"));
         // The second allocation is the target of a jump, and has a branch among its arguments.
-        Grade grade = graded(lab, "new Holder(true)", "nodes().size() > 99 ? new Holder(false) : new Holder(nodes().size() > 0)");
-        PointsTable.open(folder.resolve("points.csv"), lab).record(grade);
+        String branch = "nodes().size() > 99 ? new Holder(false) : new Holder(nodes().size() > 0)";
+        Grade grade;
+        try (Grader grader = Grader.of(lab, SPECS, Limits.USUAL)) {
+            grade = grader.grade(edited(lab, "new Holder(true)", branch));
+            PointsTable.open(folder.resolve("points.csv"), lab).record(grade, grader.review());
+            grader.grade(new Submission("reference", lab.reference()));
+            assertThat(grader.review()).as("of the next submission").isEmpty();
+        }
 
         assertThat(grade.full()).isTrue();
         assertThat(new GradeFiles(grade).lines()).anyMatch(line -> line.matches(".*never ran.*: Token.java:\\d+ .*"));

@@ -169,7 +169,7 @@ class ComparisonTest {
         Comparison.Outcome allows = comparedWithLamps(lamps("Own", guard, hidden)).get(Comparison.Check.ALLOWS);
         assertThat(allows.right()).isTrue();
         assertThat(Finding.limits(allows.story())).singleElement().asString().contains(extent);
-        assertThat(Review.of(allows.story().get(0))).contains(Review.CUT_SHORT);
+        assertThat(allows.caveat()).isEqualTo(Comparison.Caveat.CUT_SHORT);
     }
 
     @ParameterizedTest
@@ -179,7 +179,57 @@ class ComparisonTest {
         Path file = folder.resolve("Own.tla");
         Files.writeString(file, Files.readString(file).replace("]_<<x, h>>", "]_<<x, h>> /\\ " + conjunct));
         assertThat(Finding.limits(comparedWithLamps(own).get(Comparison.Check.LIVE).story()))
-                .containsExactly("Fairness and liveness in Spec are neither assumed nor graded: " + conjunct + " [limited-check]");
+                .containsExactly("Fairness and liveness in Spec are not graded: " + conjunct + " [limited-check]");
+    }
+
+    private ModuleSource lock(String name, String guard, String fairness) throws IOException {
+        return ModuleSource.of(Files.writeString(folder.resolve(name + ".tla"), """
+                ---- MODULE %s ----
+                EXTENDS Naturals, Sequences
+                VARIABLES queue, inside
+                vars == <<queue, inside>>
+                Waiting == {queue[i] : i \\in DOMAIN queue}
+                Ask(p) == p \\notin Waiting \\cup inside /\\ queue' = Append(queue, p) /\\ UNCHANGED inside
+                Enter(p) == p \\in Waiting /\\ inside = {} /\\ (%s) /\\ inside' = {p} /\\ queue' = SelectSeq(queue, LAMBDA q : q # p)
+                Leave(p) == p \\in inside /\\ inside' = {} /\\ UNCHANGED queue
+                Spec == queue = <<>> /\\ inside = {} /\\ [][\\E p \\in 1..3 : Ask(p) \\/ Enter(p) \\/ Leave(p)]_vars
+                Weak(p) == WF_vars(Enter(p)) /\\ WF_vars(Leave(p))
+                Strong(p) == SF_vars(Enter(p)) /\\ WF_vars(Leave(p))
+                None(p) == TRUE
+                FairSpec == Spec /\\ \\A p \\in 1..3 : %s(p)
+                Served == \\A p \\in 1..3 : p \\in Waiting ~> p \\in inside
+                Mapping == [queue |-> queue, inside |-> inside]
+                ====
+                """.formatted(name, guard, fairness)), List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            TRUE            | Strong | \\A q \\in Waiting : p <= q | Strong | false | may repeat forever
+            TRUE            | Strong | Len(queue) > 1              | None   | false | may stay here forever
+            TRUE            | Strong | p = Head(queue)             | None   | true  | are live
+            p = Head(queue) | Weak   | TRUE                        | Weak   | false | may repeat forever
+            p = Head(queue) | Weak   | TRUE                        | Strong | true  | are live
+            TRUE            | None   | p = Head(queue)             | None   | true  | not checked for starvation
+            """)
+    void starvationIsJudgedUnderTheFairnessOfBoth(String given, String givenFairness, String own, String ownFairness, boolean right,
+            String why) throws IOException {
+        Comparison.Outcome live = new Comparison(lock("Own", own, ownFairness), new Example("example", Map.of(), List.of()))
+                .with(lock("Reference", given, givenFairness), List.of(), List.of("Served"), 400, 1).get(Comparison.Check.LIVE);
+
+        assertThat(live.story()).last().asString().contains(why);
+        assertThat(live.right()).isEqualTo(right);
+        assertThat(live.run().isEmpty()).isEqualTo(right);
+    }
+
+    @Test
+    void aSpecificationThatLacksAnActionIsSafeAndNotLive() throws IOException {
+        Map<Comparison.Check, Comparison.Outcome> outcomes =
+                new Comparison(lock("Own", "FALSE", "None"), new Example("example", Map.of(), List.of()))
+                        .with(lock("Reference", "TRUE", "None"), List.of(), 100, 1);
+
+        assertThat(outcomes.keySet()).filteredOn(check -> outcomes.get(check).right())
+                .containsExactly(Comparison.Check.PROPERTIES, Comparison.Check.REFINES);
     }
 
     private ModuleSource deciding(String name, String outcomes) throws IOException {
