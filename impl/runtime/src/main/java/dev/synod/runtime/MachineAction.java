@@ -267,8 +267,11 @@ public final class MachineAction<S extends Record> {
     /** Returns the machine's own candidates for one of the action's chosen parameters in a given state. */
     public Iterator<?> candidates(Parameter parameter, Record state) {
         Iterator<?> here = own.candidates(parameter, state);
+        if (alike.isEmpty()) {
+            return here;
+        }
         List<Iterator<?>> others = alike.stream().<Iterator<?>>map(other -> other.own.candidates(parameter, state)).toList();
-        return others.isEmpty() ? here : new Iterator<Object>() {
+        return new Iterator<Object>() {
             @Override
             public boolean hasNext() {
                 boolean more = here.hasNext();

@@ -99,7 +99,10 @@ public final class RandomPolicy<S extends Record> implements Policy<S> {
             List<Object> arguments = chosen.arguments();
             turn.take(name, arguments.subList(1, arguments.size()).toArray());
             left.computeIfPresent(name, (action, times) -> times - 1);
-            knownState = null;
+            // A step that only sends leaves the same steps enabled, unless it was the last of its action or a filter has seen it.
+            if (left.containsKey(name) || !liked.isEmpty()) {
+                knownState = null;
+            }
             resting.remove(name);
         }
         if (rested || !enabled.isEmpty()) {

@@ -102,11 +102,11 @@ public final class Grader implements Closeable {
         return grade(submission, false);
     }
 
-    /** Grades files. Code that is the project's own runs in this process, which is faster, unless it is mixed with the reference. */
+    /** Grades files. Code that is the project's own is compiled in this process, and runs here unless mixed with the reference. */
     Grade grade(Submission submission, boolean own) throws IOException, InterruptedException {
         reviews.clear();
         try {
-            Map<String, byte[]> classes = compiled(submission);
+            Map<String, byte[]> classes = own ? trusted.compiledHere(submission, lab, sandbox) : compiled(submission);
             ForeignCode.Findings findings = ForeignCode.in(classes, trusted.given().keySet());
             if (!findings.refused().isEmpty()) {
                 throw new RefusedSubmissionException(findings.refused());

@@ -25,8 +25,11 @@ import java.util.stream.Collectors;
  *
  * @param algorithm the algorithm; null if the lab has no machines
  * @param given     the classes that the lab gives to each submission, by their names
+ * @param sources   the sources that were compiled
+ * @param classes   all their classes
  */
-record TrustedMachines(AlgorithmProvider<?, ?> algorithm, Map<String, byte[]> given) {
+record TrustedMachines(AlgorithmProvider<?, ?> algorithm, Map<String, byte[]> given, Map<String, String> sources,
+        Map<String, byte[]> classes) {
     /** Methods that an earlier version of the starter gave to the class that is handed in. */
     private static final String WITHDRAWN = "withdrawn.txt";
 
@@ -38,7 +41,7 @@ record TrustedMachines(AlgorithmProvider<?, ?> algorithm, Map<String, byte[]> gi
      */
     static TrustedMachines of(Lab lab, Path kit) throws IOException {
         if (lab.provider().isEmpty()) {
-            return new TrustedMachines(null, Map.of());
+            return new TrustedMachines(null, Map.of(), Map.of(), Map.of());
         }
         Map<String, String> given = lab.given();
         Map<String, String> sources = new TreeMap<>(given);
@@ -58,17 +61,16 @@ record TrustedMachines(AlgorithmProvider<?, ?> algorithm, Map<String, byte[]> gi
         }
         return new TrustedMachines(algorithm, result.classes().entrySet().stream()
                 .filter(type -> given.containsKey(result.sources().get(type.getKey())))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)), sources, result.classes());
     }
 
     /** Returns a submission's own classes. */
     Map<String, byte[]> compiled(Submission submission, Lab lab, Sandbox sandbox) throws IOException, RefusedSubmissionException {
-        Map<String, String> sources = new HashMap<>(submission.files());
-        sources.keySet().removeIf(path -> !path.endsWith(".java"));
-        sources.putAll(lab.given());
-        Map<String, byte[]> classes = new HashMap<>(lab.provider().isEmpty() ? Map.of() : compiled(sources, lab, sandbox));
-        classes.keySet().removeAll(given.keySet());
-        return classes;
+        Map<String, String> submitted = withGiven(submission, lab);
+        boolean known = lab.provider().isEmpty() || submitted.equals(sources);
+        Map<String, byte[]> own = new HashMap<>(known ? classes : compiled(submitted, lab, sandbox));
+        own.keySet().removeAll(given.keySet());
+        return own;
     }
 
     private static Map<String, byte[]> compiled(Map<String, String> sources, Lab lab, Sandbox sandbox)
@@ -91,6 +93,27 @@ record TrustedMachines(AlgorithmProvider<?, ?> algorithm, Map<String, byte[]> gi
                 throw refused;
             }
         }
+    }
+
+    /** Returns the own classes of trusted code, without starting a process for the compiler. */
+    Map<String, byte[]> compiledHere(Submission submission, Lab lab, Sandbox sandbox) throws IOException, RefusedSubmissionException {
+        if (lab.provider().isEmpty()) {
+            return new HashMap<>();
+        }
+        SourceCompiler.Result result = new SourceCompiler(List.of(sandbox.kit())).compile(withGiven(submission, lab));
+        if (!result.errors().isEmpty()) {
+            throw new RefusedSubmissionException(result.errors());
+        }
+        Map<String, byte[]> own = new HashMap<>(result.classes());
+        own.keySet().removeAll(given.keySet());
+        return own;
+    }
+
+    private static Map<String, String> withGiven(Submission submission, Lab lab) {
+        Map<String, String> all = new HashMap<>(submission.files());
+        all.keySet().removeIf(path -> !path.endsWith(".java"));
+        all.putAll(lab.given());
+        return all;
     }
 
     static AlgorithmProvider<?, ?> provider(Lab lab, Map<String, byte[]> classes) {

@@ -115,9 +115,11 @@ public final class RunStates {
         while (common < moves.size() && common < run.size() && moves.get(common) == run.get(common)) {
             common++;
         }
-        moves.subList(common, moves.size()).clear();
-        states.subList(common + 1, states.size()).clear();
-        networks.subList(common + 1, networks.size()).clear();
+        if (common < moves.size()) {
+            moves.subList(common, moves.size()).clear();
+            states.subList(common + 1, states.size()).clear();
+            networks.subList(common + 1, networks.size()).clear();
+        }
         for (int i = common; i < run.size(); i++) {
             Move<?> move = run.get(i);
             moves.add(move);

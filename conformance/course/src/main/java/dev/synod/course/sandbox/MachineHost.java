@@ -17,7 +17,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -54,7 +54,7 @@ public final class MachineHost {
     private static final int MOST_NODES = 16;
     private static final int MOST_DECODED = 1_000;
 
-    private final Map<List<Object>, Node> nodes = new HashMap<>();
+    private final Map<String, Node> nodes = new HashMap<>();
     private AlgorithmProvider<?, ?> algorithm;
 
     /** A machine, and what turns its values into the wire's and back. */
@@ -68,7 +68,7 @@ public final class MachineHost {
         Object argument(MachineAction<?> action, int position, DataInputStream in) throws IOException {
             byte[] bytes = Wire.bytes(in);
             Parameter parameter = action.parameters().get(position);
-            List<Object> key = List.of(position == 0 ? "" : action.name(), position, ByteBuffer.wrap(bytes));
+            List<Object> key = List.of(position == 0 ? "" : action.name(), position, key(bytes));
             Object known = decoded.get(key);
             if (known == null) {
                 Value value = Wire.value(Wire.open(bytes));
@@ -131,20 +131,7 @@ public final class MachineHost {
             } else if (count == REACHED) {
                 return Probes.drain();
             }
-            List<NodeId> all = new ArrayList<>();
-            for (int left = count; left > 0; left--) {
-                all.add(NodeId.of(Wire.text(in)));
-            }
-            Map<String, String> options = new LinkedHashMap<>();
-            for (int left = in.readInt(); left > 0; left--) {
-                options.put(Wire.text(in), Wire.text(in));
-            }
-            NodeId self = NodeId.of(Wire.text(in));
-            if (nodes.size() > MOST_NODES) {
-                nodes.clear();
-            }
-            Node node = nodes.computeIfAbsent(List.of(all, options, self),
-                    key -> new Node(algorithm.machine(self, all, Options.of(algorithm.options(), options))));
+            Node node = node(count, Wire.bytes(in));
             return answers(node, node.machine().action(Wire.text(in)), in);
         } catch (VirtualMachineError e) {
             if (e instanceof StackOverflowError) {
@@ -156,6 +143,34 @@ public final class MachineHost {
         } catch (Exception | Error e) {
             return failed(e);
         }
+    }
+
+    /** Returns the machine whose instance and node some bytes name. */
+    private Node node(int count, byte[] name) throws IOException {
+        Node node = nodes.get(key(name));
+        if (node != null) {
+            return node;
+        }
+        DataInputStream in = Wire.open(name);
+        List<NodeId> all = new ArrayList<>();
+        for (int left = count; left > 0; left--) {
+            all.add(NodeId.of(Wire.text(in)));
+        }
+        Map<String, String> options = new LinkedHashMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            options.put(Wire.text(in), Wire.text(in));
+        }
+        if (nodes.size() > MOST_NODES) {
+            nodes.clear();
+        }
+        node = new Node(algorithm.machine(NodeId.of(Wire.text(in)), all, Options.of(algorithm.options(), options)));
+        nodes.put(key(name), node);
+        return node;
+    }
+
+    /** A string is hashed faster than a buffer, and only once. */
+    private static String key(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
     /** Answers for one state and several choices of the other arguments. */
@@ -197,19 +212,20 @@ public final class MachineHost {
 
     private static byte[] encoded(Node node, Record before, Step<?> step) {
         ValueEncoder encoder = node.encoder();
+        if (!step.enabled()) {
+            return new byte[] {DISABLED};
+        }
         return Wire.frame(out -> {
-            out.writeByte(step.enabled() ? STEP : DISABLED);
-            if (step.enabled()) {
-                boolean changed = !before.equals(step.next());
-                out.writeBoolean(changed);
-                if (changed) {
-                    Wire.value(out, encoder.encode(step.next()));
-                }
-                out.writeInt(step.sends().size());
-                for (Send send : step.sends()) {
-                    Wire.text(out, send.toAll() ? "" : send.to().name());
-                    Wire.value(out, encoder.encode(send.message()));
-                }
+            out.writeByte(STEP);
+            boolean changed = !before.equals(step.next());
+            out.writeBoolean(changed);
+            if (changed) {
+                Wire.value(out, encoder.encode(step.next()));
+            }
+            out.writeInt(step.sends().size());
+            for (Send send : step.sends()) {
+                Wire.text(out, send.toAll() ? "" : send.to().name());
+                Wire.value(out, encoder.encode(send.message()));
             }
         });
     }

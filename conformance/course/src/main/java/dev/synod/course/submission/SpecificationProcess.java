@@ -296,6 +296,9 @@ public final class SpecificationProcess implements Closeable {
     private BoundedProcess start() throws IOException {
         return BoundedProcess.start(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + limits.megabytes() + "m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData",
+                // Growing the heap or the space for classes takes full collections. Java's warnings must stay out of the answers.
+                "-Xms" + limits.megabytes() + "m", "-XX:MetaspaceSize=256m", "-XX:+IgnoreUnrecognizedVMOptions",
+                "-XX:+UseTransparentHugePages", "-Xlog:disable", "-XX:+DisplayVMOutputToStderr",
                 "-Dfile.encoding=UTF-8", "-cp", classPath(), SpecificationHost.class.getName()),
                 Path.of(System.getProperty("java.io.tmpdir")), limits);
     }

@@ -18,6 +18,7 @@ import dev.synod.runtime.values.NodeId;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -45,6 +47,7 @@ public final class SubmittedMachines implements Closeable {
     private static final int MOST_STARTS = 4;
     private static final int MOST_ASKED_TWICE = 40_000;
     private static final int MOST_ENCODED = 5_000;
+    private static final int LONGEST_KEPT = 4_096;
     /** The most choices of arguments that are asked for at once. */
     private static final int MOST_AT_ONCE = 300;
     /** The runtime gives up on an endless supply of arguments only after a million, which takes minutes between processes. */
@@ -61,7 +64,10 @@ public final class SubmittedMachines implements Closeable {
     /** Many states have the same choices of arguments, which are kept once. */
     private final Map<Set<List<Object>>, Set<List<Object>>> choices = new HashMap<>();
     private final Map<StateKey, byte[]> encoded = new HashMap<>();
-    private final Map<List<Object>, ValueDecoder> decoders = new HashMap<>();
+    /** The steps that were read lately. Many questions have the same answer, which is then decoded and stored once. */
+    private final Map<List<Object>, Step<?>> decoded = new HashMap<>();
+    private final Map<Machine<?, ?>, Node> machines = new WeakHashMap<>();
+    private final Map<List<Object>, Node> nodes = new HashMap<>();
     private final List<Asked> asked = new ArrayList<>();
     private final BitSet reached = new BitSet();
     private BoundedProcess process;
@@ -76,6 +82,29 @@ public final class SubmittedMachines implements Closeable {
     private record LookUp(MachineAction<?> action, List<Object> given, Answers answers) {
         boolean isFor(MachineAction<?> other, List<Object> arguments) {
             return action.equals(other) && given.equals(arguments);
+        }
+    }
+
+    /** What the machines of one node in one instance share. It is compared by identity. */
+    private static final class Node {
+        private final byte[] name;
+        private final ValueEncoder encoder;
+        private final ValueDecoder decoder;
+
+        Node(Machine<?, ?> machine, Options options) {
+            encoder = new ValueEncoder(machine.messageType());
+            decoder = new ValueDecoder(machine);
+            name = Wire.frame(out -> {
+                for (NodeId node : machine.nodes()) {
+                    Wire.text(out, node.name());
+                }
+                out.writeInt(options.values().size());
+                for (Map.Entry<String, String> option : options.values().entrySet()) {
+                    Wire.text(out, option.getKey());
+                    Wire.text(out, option.getValue());
+                }
+                Wire.text(out, machine.self().name());
+            });
         }
     }
 
@@ -123,14 +152,11 @@ public final class SubmittedMachines implements Closeable {
     @SuppressWarnings("unchecked") // An answer to a question about a machine's state is a step of that machine.
     private synchronized <S extends Record, M> Step<S> step(
             Machine<S, M> machine, Options options, MachineAction<S> action, List<Object> arguments) {
-        List<Object> given = new ArrayList<>();
-        List<Object> chosen = new ArrayList<>();
-        for (int i = 0; i < arguments.size(); i++) {
-            (isChosen(action, i) ? chosen : given).add(arguments.get(i));
-        }
+        List<Object> given = select(action, arguments, false);
+        List<Object> chosen = select(action, arguments, true);
         if (last == null || !last.isFor(action, given)) {
             last = new LookUp(action, given, answers.computeIfAbsent(new StateKey(
-                    List.of(options.values(), machine.nodes().size(), machine.self(), action.name(), given)), any -> new Answers()));
+                    List.of(node(machine, options), action.name(), given)), any -> new Answers()));
         }
         Answers known = last.answers();
         if (!chosen.isEmpty() && !oneByOne && known.asked.isEmpty() && known.steps.isEmpty()) {
@@ -154,6 +180,11 @@ public final class SubmittedMachines implements Closeable {
         return (Step<S>) answer;
     }
 
+    private Node node(Machine<?, ?> machine, Options options) {
+        return machines.computeIfAbsent(machine,
+                any -> nodes.computeIfAbsent(List.of(options.values(), machine.nodes(), machine.self()), key -> new Node(machine, options)));
+    }
+
     private static boolean hasEndlessSupply(MachineAction<?> action, Record state) {
         return IntStream.range(0, action.parameters().size()).filter(i -> isChosen(action, i)).anyMatch(i -> {
             Iterator<?> candidates = action.candidates(action.parameters().get(i), state);
@@ -162,6 +193,17 @@ public final class SubmittedMachines implements Closeable {
             }
             return candidates.hasNext();
         });
+    }
+
+    /** Returns the arguments that are chosen, or the others. */
+    private static List<Object> select(MachineAction<?> action, List<Object> arguments, boolean chosen) {
+        List<Object> selected = new ArrayList<>(arguments.size());
+        for (int i = 0; i < arguments.size(); i++) {
+            if (isChosen(action, i) == chosen) {
+                selected.add(arguments.get(i));
+            }
+        }
+        return selected;
     }
 
     private static boolean isChosen(MachineAction<?> action, int parameter) {
@@ -196,7 +238,7 @@ public final class SubmittedMachines implements Closeable {
             List<Object> steps = answered(machine, options, action, all);
             Set<List<Object>> asked = new HashSet<>();
             for (int i = 0; i < all.size(); i++) {
-                List<Object> chosen = IntStream.range(0, arguments.size()).filter(at -> isChosen(action, at)).mapToObj(all.get(i)::get).toList();
+                List<Object> chosen = select(action, all.get(i), true);
                 asked.add(chosen);
                 if (!steps.get(i).equals(Step.disabled()) && !known.steps.containsKey(chosen)) {
                     known.put(chosen, steps.get(i));
@@ -213,18 +255,11 @@ public final class SubmittedMachines implements Closeable {
     /** Returns a step or a failure for each list of arguments, which all begin with the same state. */
     private <S extends Record> List<Object> answered(Machine<S, ?> machine, Options options, MachineAction<S> action,
             List<List<Object>> all) throws IOException {
-        ValueEncoder encoder = new ValueEncoder(machine.messageType());
+        Node node = node(machine, options);
+        ValueEncoder encoder = node.encoder;
         byte[] question = Wire.frame(out -> {
             out.writeInt(machine.nodes().size());
-            for (NodeId node : machine.nodes()) {
-                Wire.text(out, node.name());
-            }
-            out.writeInt(options.values().size());
-            for (Map.Entry<String, String> option : options.values().entrySet()) {
-                Wire.text(out, option.getKey());
-                Wire.text(out, option.getValue());
-            }
-            Wire.text(out, machine.self().name());
+            Wire.bytes(out, node.name);
             Wire.text(out, action.name());
             Wire.bytes(out, encoded(encoder, all.get(0).get(0)));
             out.writeInt(all.size());
@@ -241,7 +276,7 @@ public final class SubmittedMachines implements Closeable {
             for (List<Object> arguments : all) {
                 try {
                     in.skipBytes(steps.isEmpty() ? 1 : 0);
-                    steps.add(step(machine, action, arguments.get(0), several ? Wire.bytes(in) : answer));
+                    steps.add(decoded(node, action, arguments.get(0), several ? Wire.bytes(in) : answer));
                 } catch (IOException | IllegalArgumentException e) {
                     steps.add(new FailedMachineException(machine.self(), described(machine, action, arguments), e.getMessage(), null));
                 }
@@ -295,18 +330,34 @@ public final class SubmittedMachines implements Closeable {
         return process;
     }
 
+    private Step<?> decoded(Node node, MachineAction<?> action, Object before, byte[] answer) throws IOException {
+        if (answer.length > 0 && answer[0] == MachineHost.DISABLED) {
+            return Step.disabled();
+        }
+        boolean hasState = answer.length > 1 && answer[0] == MachineHost.STEP && answer[1] != 0;
+        if (!hasState || answer.length > LONGEST_KEPT) {
+            return step(node.decoder, action, before, answer);
+        }
+        List<Object> key = List.of(node, action.name(), new String(answer, StandardCharsets.ISO_8859_1));
+        Step<?> step = decoded.get(key);
+        if (step == null) {
+            if (decoded.size() == MOST_ENCODED) {
+                decoded.clear();
+            }
+            step = step(node.decoder, action, before, answer);
+            decoded.put(key, step);
+        }
+        return step;
+    }
+
     /** Reads an answer, of which nothing is believed: it is a step of this machine, or a failure. */
-    private <S extends Record> Step<S> step(Machine<S, ?> machine, MachineAction<S> action, Object before, byte[] answer)
+    private <S extends Record> Step<S> step(ValueDecoder decoder, MachineAction<S> action, Object before, byte[] answer)
             throws IOException {
         try (DataInputStream in = Wire.open(answer)) {
             int kind = in.readUnsignedByte();
             if (kind == MachineHost.FAILED) {
                 throw new IOException(Wire.text(in));
-            } else if (kind == MachineHost.DISABLED) {
-                return Step.disabled();
             }
-            ValueDecoder decoder = decoders.computeIfAbsent(List.of(machine.getClass(), machine.nodes(), machine.self()),
-                    key -> new ValueDecoder(machine));
             @SuppressWarnings("unchecked") // It is the type of the action's first parameter.
             Step<S> step = Step.to((S) (in.readBoolean()
                     ? decoder.state(action.parameters().get(0).type().asSubclass(Record.class), Wire.value(in)) : before));
@@ -317,7 +368,7 @@ public final class SubmittedMachines implements Closeable {
             }
             Wire.end(in);
             // Java iterates over sets in another order in each process; only what goes to the same node has an order that matters.
-            if (sends.stream().noneMatch(Send::toAll)) {
+            if (sends.size() > 1 && sends.stream().noneMatch(Send::toAll)) {
                 sends.sort(Comparator.comparing(Send::to));
             }
             for (Send send : sends) {

@@ -6,6 +6,7 @@ import dev.synod.runtime.Traitors;
 import dev.synod.runtime.Ways;
 import dev.synod.runtime.network.Letter;
 import dev.synod.runtime.network.Network;
+import dev.synod.runtime.network.ReliableNetwork;
 import dev.synod.runtime.system.Chance;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,6 +32,8 @@ final class Execution<S extends Record> {
     private final boolean repeats;
     /** Whether the network offers all that a step receives at once: a round's messages, or the shared memory. */
     private final boolean together;
+    /** Whether any message in transit may arrive, so that the network need not be followed. */
+    private final boolean unordered;
     private Network network;
     private Traitors traitors;
 
@@ -62,6 +65,7 @@ final class Execution<S extends Record> {
         network = ensemble.start(true);
         traitors = steps.ways().noTraitors();
         repeats = network.repeats();
+        unordered = repeats || network instanceof ReliableNetwork;
         together = network.inRounds() || network.memory() != null;
     }
 
@@ -100,14 +104,16 @@ final class Execution<S extends Record> {
 
     /** Returns such offers, if asked also those that are known to be disabled. */
     List<Offer<S>> offers(Predicate<Envelope> wanted, boolean disabled) {
-        List<Offer<S>> offers = new ArrayList<>();
+        List<Offer<S>> offers = new ArrayList<>(2 * locals.size() + inTransit.size());
         for (LocalSteps<S>.Local local : locals) {
-            for (List<Letter> taken : together ? network.offered(local.node, Network.NONE_WAITS) : List.of(List.<Letter>of())) {
-                add(offers, local, taken, null, disabled);
+            if (together) {
+                network.offered(local.node, Network.NONE_WAITS).forEach(taken -> add(offers, local, taken, null, disabled));
+            } else {
+                add(offers, local, List.of(), null, disabled);
             }
         }
         for (Envelope envelope : inTransit) {
-            if (wanted.test(envelope) && (repeats || network.mayArrive(envelope.letter, this::waits))) {
+            if (wanted.test(envelope) && (unordered || network.mayArrive(envelope.letter, this::waits))) {
                 add(offers, locals.get(envelope.letter.to()), envelope.alone, envelope, disabled);
             }
         }
@@ -209,7 +215,7 @@ final class Execution<S extends Record> {
         int node = move.node();
         locals.set(node, steps.after(move));
         traitors = steps.ways().after(traitors, node, move.kind(), move.taken(), move.sent());
-        if (!repeats) {
+        if (!unordered) {
             network = network.step(node, move.taken(), move.sent());
             network = move.kind() == Ways.Kind.CRASH ? network.crashed(node) : network;
         }

@@ -84,9 +84,10 @@ final class LocalSteps<S extends Record> {
 
     Move<S> move(int node, S before, List<Letter> taken, Transition<S> transition, Ways.Kind kind) {
         // Only messages to the same node have an order that matters, and that of a set's elements differs between processes.
-        List<Letter> sent = ensemble.letters(node, transition).stream().sorted(Comparator.comparingInt(Letter::to))
-                .map(letter -> letters.computeIfAbsent(new StateKey(letter), key -> letter)).toList();
-        return new Move<>(node, before, taken, transition, kind, sent);
+        List<Letter> sent = new ArrayList<>(ensemble.letters(node, transition));
+        sent.sort(Comparator.comparingInt(Letter::to));
+        sent.replaceAll(letter -> letters.computeIfAbsent(new StateKey(letter), key -> letter));
+        return new Move<>(node, before, taken, transition, kind, List.copyOf(sent));
     }
 
     /** A node in one state. */
@@ -115,7 +116,12 @@ final class LocalSteps<S extends Record> {
 
         /** Returns the actions that could receive a message in transit. */
         List<Choice> choices(Letter letter) {
-            return receiving.computeIfAbsent(letter, key -> choices(List.of(key)));
+            List<Choice> known = receiving.get(letter);
+            if (known == null) {
+                known = choices(List.of(letter));
+                receiving.put(letter, known);
+            }
+            return known;
         }
 
         private List<Choice> possible(List<Letter> taken) {
