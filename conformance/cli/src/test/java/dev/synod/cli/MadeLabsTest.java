@@ -217,9 +217,9 @@ class MadeLabsTest {
         String rule = "LET v == Highest(prevVotes[p]) IN v.bal # NoBallot => d = v.dec";
         try (Grader grader = Grader.of(lab, SPECS, Limits.USUAL)) {
             assertThat(points(lab, grader, rule, "LET V == {v \\in prevVotes[p] : v.bal # NoBallot} IN V # {} => \\E v \\in V : d = v.dec"))
-                    .as("any vote").isBetween(15, 70);
+                    .as("any vote").isBetween(15, 65);
             assertThat(points(lab, grader, "[outcome EXCEPT ![p] = m.dec]",
-                    "[outcome EXCEPT ![p] = IF prevDec[p] # BLANK THEN prevDec[p] ELSE m.dec]")).as("its own vote").isBetween(15, 70);
+                    "[outcome EXCEPT ![p] = IF prevDec[p] # BLANK THEN prevDec[p] ELSE m.dec]")).as("its own vote").isBetween(15, 65);
             assertThat(points(lab, grader, rule, "(" + rule + ") /\\ \\A R \\in Majority : Q \\cap R # {}")).as("correct").isEqualTo(100);
         }
     }

@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Grades submissions of one lab, one after another. What it has learnt of the lab's specification it keeps, so that the second
@@ -133,6 +134,7 @@ public final class Grader implements Closeable {
             if (difference.isPresent()) {
                 throw new RefusedSubmissionException(List.of(difference.get()));
             }
+            chargeDeparture(found);
             List<Mark> marks = new ArrayList<>();
             for (Criterion criterion : lab.criteria()) {
                 Finding finding = found.get(marks.size());
@@ -149,6 +151,31 @@ public final class Grader implements Closeable {
     /** Returns why a teacher should look at the points of the last grade, in a few words each. */
     public List<String> review() {
         return reviews.stream().map(Review::remark).toList();
+    }
+
+    /**
+     * Charges a forbidden step that only the search for safety has found to the criteria of conformance that cover it. Otherwise a rare
+     * bug would cost less than a correct variant that differs in every run.
+     */
+    private void chargeDeparture(List<Finding> found) {
+        List<Integer> conformance = positions("conforms");
+        Finding departure = positions("safe").stream().map(found::get)
+                .filter(finding -> finding.share() == Finding.ALL && finding.run().isPresent()).findFirst().orElse(null);
+        if (departure == null || conformance.stream().anyMatch(i -> found.get(i).share() < Finding.ALL)) {
+            return;
+        }
+        List<String> story = Stream.concat(Stream.of("The search for safety found a step that the specification forbids."),
+                departure.story().stream().skip(1)).toList();
+        for (int i : conformance) {
+            List<String> actions = lab.criteria().get(i).settings().texts("actions", List.of());
+            if (actions.isEmpty() || actions.stream().map(lab.parts()::get).anyMatch(departure.part().orElse("")::equals)) {
+                found.set(i, new Finding(0, true, story, departure.run(), departure.part()));
+            }
+        }
+    }
+
+    private List<Integer> positions(String kind) {
+        return IntStream.range(0, lab.criteria().size()).filter(i -> lab.criteria().get(i).kind().equals(kind)).boxed().toList();
     }
 
     /** Names the branches that never ran at the criterion that gives most points for the whole code. */

@@ -55,7 +55,8 @@ final class Safe implements Judge {
     private static Finding inLarger(Case one, ScheduleSearch search, SearchResult earlier, int runs) {
         List<ActionTests<?>> failed = ReferenceTests.failedInLarger(one);
         return Searches.wrong(one, search.runThrough(failed, runs), Searches.VIOLATED)
-                .orElseGet(() -> notFound(one, earlier, earlier.departure().or(() -> departure(one, failed)))
+                .orElseGet(() -> notFound(one, earlier, earlier.departure()
+                        .or(() -> departure(one, ReferenceTests.failedWithin(one))).or(() -> departure(one, failed)))
                         .plus(ReferenceTests.limits(one, earlier)).plus(differences(one)));
     }
 
@@ -97,6 +98,7 @@ final class Safe implements Judge {
         }
         List<String> story = new ArrayList<>(List.of(searched));
         story.addAll(Searches.story(one, departure.get()));
-        return new Finding(Finding.ALL, true, Finding.unconfirmed(story), Optional.of(departure.get().run().trace()), Optional.empty());
+        return new Finding(Finding.ALL, true, Finding.unconfirmed(story), Optional.of(departure.get().run().trace()),
+                Runs.part(one, departure.get().result()));
     }
 }

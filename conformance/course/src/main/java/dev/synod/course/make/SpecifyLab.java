@@ -134,8 +134,9 @@ public final class SpecifyLab {
         draft.criterion("live", "It has every action, and continues wherever the algorithm does"
                 + (properties.liveness().isEmpty() ? "" : ": " + String.join(", ", properties.liveness())), 10, "live", false,
                 Map.of("file", file, "instances", examples, "liveness", properties.liveness()));
-        draft.criterion("refines", "It allows nothing that the algorithm does not do", 30, "refines", false, settings);
-        draft.criterion("allows", "It allows all that the algorithm does", 25, "allows", false, settings);
+        // As much as "examples" and "allows" together, so that a wrong step whose harm is not found costs as much as being stricter.
+        draft.criterion("refines", "It allows nothing that the algorithm does not do", 35, "refines", false, settings);
+        draft.criterion("allows", "It allows all that the algorithm does", 20, "allows", false, settings);
         Stream.of("live", "refines", "allows").forEach(id -> draft.hide(id, hidden));
         Stream.of(Keyword.CONSTRAINT, Keyword.ACTION_CONSTRAINT).flatMap(keyword -> subject.configuration().names(keyword).stream())
                 .forEach(name -> draft.warn("the constraint " + name + " is not applied; the setting \"states\" limits the comparison."));

@@ -6,6 +6,7 @@ import dev.synod.course.lab.Lab;
 import dev.synod.course.lab.LabSkeleton;
 import dev.synod.course.submission.Limits;
 import dev.synod.course.submission.Submission;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -80,6 +81,21 @@ class SubtleMistakesTest {
                 "p.log().size() + 1 && !(d.cmd().equals(NO_OP) && p.log().contains(NO_OP))");
 
         assertThat(grade.failed()).containsExactly("progress");
+    }
+
+    @Test
+    @Tag("sweep")
+    void aForbiddenStepThatOnlyATestOfAnActionFindsCostsItsPart(@TempDir Path folder) throws Exception {
+        LabSkeleton.write(folder.resolve("token"));
+        Path file = folder.resolve("token").resolve(Lab.FILE);
+        Files.writeString(file, Files.readString(file).replace("\"explores\"", """
+                "safe", "invariants": ["OneHolds"], "search": 20, "sizes": [5]"""));
+        Grade grade = graded(Lab.read(folder.resolve("token")), "new Holder(true)", "new Holder(nodes().size() < 6)");
+
+        assertThat(grade.marks()).filteredOn(mark -> !mark.full()).singleElement().satisfies(mark -> {
+            assertThat(mark.criterion().id()).isEqualTo("taking");
+            assertThat(mark.run()).isPresent();
+        });
     }
 
     @Test
