@@ -177,7 +177,9 @@ public final class SubmittedMachines implements Closeable {
         if (answer instanceof FailedMachineException failed) {
             throw failed;
         }
-        return (Step<S>) answer;
+        Step<S> step = (Step<S>) answer;
+        // Policies recognise an unchanged state by its identity, and then need not ask again.
+        return step.enabled() && step.next().equals(arguments.get(0)) ? step.leadingTo((S) arguments.get(0)) : step;
     }
 
     private Node node(Machine<?, ?> machine, Options options) {
