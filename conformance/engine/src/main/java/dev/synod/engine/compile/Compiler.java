@@ -21,6 +21,7 @@ final class Compiler extends Unit {
     /** The number of expressions from which the application of an operator that reads no variable may be worth remembering. */
     private static final int LARGE_HELPER = 24;
 
+    private final SharedTerms sharedTerms = new SharedTerms(this);
     private final Routines routines = new Routines(this);
     private final Operators operators = new Operators(this);
     private final Structures structures = new Structures(this);
@@ -41,6 +42,10 @@ final class Compiler extends Unit {
 
     @Override
     Term term(Expr expr, Scope scope, Mode mode) {
+        Term earlier = sharedTerms.reuse(expr, mode);
+        if (earlier != null) {
+            return earlier;
+        }
         int sizeBefore = size++;
         Scope.Compiled compiled = measured(() -> dispatch(expr, scope, mode));
         Term term = compiled.term();
@@ -58,8 +63,13 @@ final class Compiler extends Unit {
         if ((largeHelper || mayBeCostly(expr)) && (!traced || !namesVariables && expr instanceof Expr.Call)) {
             term = new Memo(term, () -> Inputs.of(expr, scope, mode, shared), shared);
         }
-        return !traced || readsUntracedState(compiled.reads(), mode) ? term
-                : Subexpression.of(term, size - sizeBefore, namesVariables, expr, scope, mode);
+        if (traced && !readsUntracedState(compiled.reads(), mode)) {
+            term = Subexpression.of(term, size - sizeBefore, namesVariables, expr, scope, mode);
+        }
+        if (compiled.lowestSlot() == Integer.MAX_VALUE) {
+            sharedTerms.offer(expr, mode, term, compiled.reads(), size - sizeBefore);
+        }
+        return term;
     }
 
     /** Returns whether an expression loops, recurses, or tests a whole variable against a set as a type invariant does. */

@@ -24,6 +24,7 @@ final class Subexpression implements TracedTerms.Lazy {
     private final Parameters parameters;
     /** If not, it reads a state only through parameters that are proxies. */
     private final boolean namesVariables;
+    private boolean alwaysFactored;
 
     Subexpression(Term term, Parameters parameters, boolean namesVariables) {
         this.namesVariables = namesVariables;
@@ -41,9 +42,14 @@ final class Subexpression implements TracedTerms.Lazy {
         return worthwhile ? new Subexpression(term, new Parameters(expr, scope, mode, false), namesVariables) : term;
     }
 
+    /** Gives it trees of its own from the start. Only the compiler calls this. */
+    void alwaysFactor() {
+        alwaysFactored = true;
+    }
+
     @Override
     public Value peek(Frame f) {
-        Value value = (namesVariables || parameters.hasProxy(f)) && f.recorder().factors() ? byOwnTree(f) : null;
+        Value value = (namesVariables || parameters.hasProxy(f)) && f.recorder().factors(alwaysFactored) ? byOwnTree(f) : null;
         return value != null ? value : term.peek(f);
     }
 

@@ -1,6 +1,7 @@
 package dev.synod.engine.trace;
 
 import dev.synod.engine.packed.Chunk;
+import dev.synod.engine.packed.Field;
 import java.util.Arrays;
 import java.util.BitSet;
 import org.jspecify.annotations.NullMarked;
@@ -44,6 +45,10 @@ public final class Nodes {
     static final int HASH_TABLE = 7;
     /** The cell of a subtree is followed by its last leaf, and by the number of the walk that found it, in two halves. */
     static final int SUBTREE = 4;
+    /** A filter's child is followed by copies of its selection's field number and count of judged slots, which save a cache miss. */
+    static final int FILTER_CELLS = 3;
+    private static final int FIELD = CHILDREN + 1;
+    private static final int JUDGED = CHILDREN + 2;
     private static final int OFFSETS = CHILDREN + 1;
     private static final int ENTRIES = CHILDREN + 2;
     private static final int SELECTION_BYTES = 220;
@@ -54,6 +59,8 @@ public final class Nodes {
     long walk;
     private int size = ROOT + 1;
     private int selectionCount;
+    /** The fields of the filters, by their numbers. */
+    private Field[] fields = {};
     private long[] writes = {};
     private int writesSize;
     /** The bits that the nodes without a selection read. */
@@ -99,6 +106,22 @@ public final class Nodes {
         }
         selections[selectionCount] = selection;
         return selectionCount++;
+    }
+
+    /** Updates a filter's copies. */
+    void noteJudged(int filter, Selection selection) {
+        int number = selection.field.number();
+        if (number >= fields.length) {
+            fields = Arrays.copyOf(fields, number + 1);
+        }
+        fields[number] = selection.field;
+        cells[filter + FIELD] = number;
+        cells[filter + JUDGED] = selection.judged;
+    }
+
+    /** Returns whether the selection of a filter covers a state. */
+    boolean covers(int filter, long[] words) {
+        return cells[filter + JUDGED] >= fields[cells[filter + FIELD]].end() || selections[cells[filter + OPERAND]].covers(words);
     }
 
     int newNode(int kind, int position, int operand, int length) {

@@ -255,7 +255,9 @@ public final class Recorder extends Forks {
 
     /** Continues the path for the states that a selection covers. If the selection has changed, the paths that followed are dropped. */
     void filter(Selection selection, boolean changed) {
-        cell = node(Nodes.FILTER, selection, 1) + Nodes.CHILDREN;
+        int node = node(Nodes.FILTER, selection, Nodes.FILTER_CELLS);
+        nodes.noteJudged(node, selection);
+        cell = node + Nodes.CHILDREN;
         if (changed) {
             nodes.cells[cell] = Nodes.MISSING;
         }
@@ -314,13 +316,13 @@ public final class Recorder extends Forks {
     // Subexpressions
 
     /** Notes that a subexpression could have a tree of its own, and returns whether it should. */
-    public boolean factors() {
+    public boolean factors(boolean wherePossible) {
         if (speculating || depth == DEEPEST_CALL) {
             return false;
         }
         part.hasSubexpressions = true;
         guarded = true;
-        return part.factored || depth == 0 && !forked && tree.guardsFactored;
+        return wherePossible && words.length > 0 || part.factored || depth == 0 && !forked && tree.guardsFactored;
     }
 
     /**

@@ -79,7 +79,7 @@ public final class Walker {
             } else if (kind == Nodes.FORK || kind == Nodes.MEMBERS) {
                 break;
             } else if (kind == Nodes.FILTER) {
-                node = nodes.selections[operand].covers(words) ? cells[node + Nodes.CHILDREN] : Nodes.MISSING;
+                node = nodes.covers(node, words) ? cells[node + Nodes.CHILDREN] : Nodes.MISSING;
             } else if (kind == Nodes.COUNT) {
                 node = cells[node + Nodes.CHILDREN + Integer.bitCount(bits)];
             } else {

@@ -157,7 +157,7 @@ public final class ArraySet extends SetValue {
     /** Returns the set without an element. */
     public ArraySet without(Value value) {
         int at = indexOf(value);
-        return at < 0 ? this : new ArraySet(removed(elements, at));
+        return at < 0 ? this : Shapes.inherited(new ArraySet(removed(elements, at)), this);
     }
 
     static Value[] inserted(Value[] values, int at, Value value) {

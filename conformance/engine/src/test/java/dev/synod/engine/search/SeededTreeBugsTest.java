@@ -27,6 +27,7 @@ class SeededTreeBugsTest {
         A_LAZY_FUNCTION_HIDES_A_READ("trace/Branch", "hasLazyValue = true;", "", "Lazy Count", ""),
         A_PROXY_OUTLIVES_ITS_RUN("trace/Proxy", " || !proxy.recorder.branch().equals(proxy.readIn)", "", "Count", ""),
         A_FILTER_MISSES_NEWER_ELEMENTS("trace/Selection", "judged >= field.end()", "true", "Count Send Tally", ""),
+        A_FILTER_NODE_OVERSTATES("trace/Nodes", "= selection.judged;", "= Integer.MAX_VALUE;", "Count Send Tally", ""),
         PARAMETERS_ARE_CONFUSED("compile/Parameters", "Keys.append(f.slots[slot], key)", "key.add(slot)", "Count Send Pick", ""),
         A_SET_OUTGROWS_A_TREE("trace/Members", "recorder.tree().allChunks(field)", "field.chunks()", "Size Count Send", ""),
         A_CODE_OUTGROWS_A_WRITE("trace/Effects", "wasRead ? chunks", "true ? chunks", "Far Reset", ""),

@@ -17,6 +17,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** With trees forced on and under any budgets, a search finds the same states in the same order, and ends in the same way. */
 class TreeDifferentialTest {
@@ -69,6 +71,14 @@ class TreeDifferentialTest {
             assertThat(found.counts()).as(found.reason()).isEqualTo(expected.counts());
             expected.coverage().forEach((plan, steps) -> assertThat(found.coverage().get(plan).generated()).isEqualTo(steps.generated()));
         }
+    }
+
+    /** Keys is used several times, primed and unprimed. Unread is too, and has a value before any variable is read. */
+    @ParameterizedTest
+    @CsvSource({"Count Send, PROPERTY Mapped, SAFE", "Count Send Take, PROPERTY Mapped, STEP", "Count Send, INVARIANT Sparse, INVARIANT"})
+    void sharedTermsGiveTheSameOutcome(String actions, String checks, SearchResult.Verdict verdict) throws Exception {
+        assertThat(TreeModels.outcome(TreeModels.load(folder, actions, checks), TreeModels.AMPLE)).first().isEqualTo(verdict);
+        assertThat(TreeModels.difference(folder, actions, checks)).isEmpty();
     }
 
     @Test

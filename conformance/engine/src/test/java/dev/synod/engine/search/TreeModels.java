@@ -91,6 +91,10 @@ final class TreeModels {
             Shallow == TLCGet("level") < 6
             Grows == [][s \\subseteq s' \\/ Sum(s) < 5]_s
             Refines == [][Count \\/ Send \\/ Take \\/ Copy \\/ Put \\/ Get \\/ Sum(s)' < 6]_vars
+            Keys == [p \\in P |-> {m.k : m \\in {e \\in s : e.by = p}}]
+            Mapped == [][\\E p \\in P, k \\in 0..9 : Keys' = [Keys EXCEPT ![p] = @ \\cup {k}]]_Keys
+            Unread == \\E p \\in P : p \\in P \\/ n > 0
+            Sparse == Unread => (Unread => Cardinality(Keys[a]) + Cardinality(Keys[b]) < 2)
             Slow == n' <= n + 1
             View == <<n, {m.k : m \\in s}, f, bag>>
             Both == Permutations(P)
