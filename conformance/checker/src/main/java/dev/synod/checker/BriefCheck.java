@@ -9,6 +9,7 @@ import dev.synod.engine.search.HeapReserve;
 import dev.synod.engine.search.ModelSearch;
 import dev.synod.engine.search.SearchOptions;
 import dev.synod.engine.search.SearchResult;
+import dev.synod.engine.search.SymmetricLiveness;
 import dev.synod.engine.vacuity.ModelVacuity;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
@@ -123,8 +124,8 @@ public final class BriefCheck {
     }
 
     private Result search() throws IOException, InterruptedException, Declined {
-        SearchResult found = ModelSearch.run(model, new SearchOptions(1, time, Runtime.getRuntime().maxMemory() / 2, TemporaryFiles.root(),
-                run.diskReserve(), true, false, SearchOptions.NO_LISTENER, counts -> { }));
+        SearchResult found = SymmetricLiveness.run(model, new SearchOptions(1, time, Runtime.getRuntime().maxMemory() / 2,
+                TemporaryFiles.root(), run.diskReserve(), true, false, SearchOptions.NO_LISTENER, counts -> { }));
         List<Finding> warnings = new ArrayList<>(Warnings.of(model, found.anomalies()));
         String states = Words.of(found.distinct(), "state");
         EvalException failure = found.failure();
@@ -136,10 +137,7 @@ public final class BriefCheck {
         }
         Support.requireBehaviours(model, found);
         warnings.addAll(vacuity());
-        boolean reduced = !model.symmetry().isEmpty() || model.view() != null;
-        if (reduced && !model.liveness().isEmpty()) {
-            return undecided(run.config(), "SYMMETRY or VIEW can hide a violation of liveness", warnings);
-        }
+        boolean reduced = !model.symmetry().isEmpty() && !SymmetricLiveness.appliesTo(model) || model.view() != null;
         List<String> checked = Stream.of(Keyword.INVARIANT, Keyword.PROPERTY).flatMap(each -> configuration.names(each).stream()).toList();
         List<String> bounds = Stream.of(Keyword.CONSTRAINT, Keyword.ACTION_CONSTRAINT).flatMap(each -> configuration.names(each).stream())
                 .toList();

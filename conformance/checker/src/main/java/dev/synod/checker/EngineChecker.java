@@ -11,6 +11,7 @@ import dev.synod.engine.search.ModelSearch;
 import dev.synod.engine.search.RandomSearch;
 import dev.synod.engine.search.SearchOptions;
 import dev.synod.engine.search.SearchResult;
+import dev.synod.engine.search.SymmetricLiveness;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.files.OutputFile;
@@ -146,7 +147,8 @@ public final class EngineChecker implements EngineRunner {
             options = options.with(saving(run.checkpoints().get()));
         }
         SearchResult found = run.search() instanceof Search.Simulation random
-                ? RandomSearch.run(model, options, random.behaviours(), random.depth(), random.seed()) : ModelSearch.run(model, options);
+                ? RandomSearch.run(model, options, random.behaviours(), random.depth(), random.seed())
+                : SymmetricLiveness.run(model, options);
         EvalException failure = found.failure();
         // TLC cannot enumerate an infinite set either, but its simulation may never get there.
         boolean mayBeMissed = failure instanceof EvalException.NotEnumerable && run.search() instanceof Search.Simulation;

@@ -4,6 +4,7 @@ import dev.synod.engine.Evaluator;
 import dev.synod.engine.compile.Anomalies;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.PlusCalLabels;
+import dev.synod.engine.search.SymmetricLiveness;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.ValueText;
@@ -45,6 +46,10 @@ final class Warnings {
         if (!model.liveness().isEmpty() && !(model.constraints().isEmpty() && model.actionConstraints().isEmpty())) {
             all.add(Finding.of(FindingKind.LIVENESS_UNDER_CONSTRAINT, Place.NONE, "a constraint can hide a violation of liveness, because"
                     + " behaviours that leave it are not checked (Specifying Systems, 14.3.5)", "Bound the model in its actions instead"));
+        }
+        if (SymmetricLiveness.appliesTo(model)) {
+            all.add(Finding.of(FindingKind.CHECKED_WITHOUT_SYMMETRY, "checked without SYMMETRY, which can hide a violation of liveness;"
+                    + " a complete search still counts symmetric states once"));
         }
         model.symmetry().forEach(symmetry -> Exprs.reach(symmetry, new HashSet<>(), part -> {
             if (part instanceof Expr.Call call && call.symbol() instanceof Definition used && used.is("TLC", "Permutations")

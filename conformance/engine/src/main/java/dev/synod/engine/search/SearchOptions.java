@@ -4,6 +4,8 @@ import dev.synod.engine.State;
 import dev.synod.engine.tree.Budgets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -65,5 +67,11 @@ public record SearchOptions(int workers, @Nullable Duration limit, long memoryBy
     /** Returns these options with checkpoints. */
     public SearchOptions with(Saving other) {
         return new SearchOptions(workers, limit, memoryBytes, folder, diskReserve, liveness, coverage, states, progress, budgets, other);
+    }
+
+    /** Returns the options of a further search, which gets the rest of the time and reports no progress. */
+    SearchOptions after(Duration spent) {
+        Duration left = limit == null ? null : Collections.max(List.of(limit.minus(spent), Duration.ofMillis(1)));
+        return new SearchOptions(workers, left, memoryBytes, folder, diskReserve, liveness, false, NO_LISTENER, counts -> { });
     }
 }

@@ -109,7 +109,8 @@ public enum FindingKind {
     COUNTEREXAMPLE(Severity.NOTE),
     PAIRED_MODULE(Severity.NOTE),
     FAILED_POSTCONDITION(Severity.NOTE),
-    CAUSE(Severity.NOTE);
+    CAUSE(Severity.NOTE),
+    CHECKED_WITHOUT_SYMMETRY(Severity.NOTE);
 
     private final Severity severity;
 

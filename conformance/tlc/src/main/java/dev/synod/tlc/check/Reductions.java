@@ -68,6 +68,9 @@ final class Reductions {
                 || result instanceof CheckResult.ToolCrash)) {
             return Plan.NONE;
         }
+        if (found.warnings().stream().anyMatch(finding -> finding.kind() == FindingKind.CHECKED_WITHOUT_SYMMETRY)) {
+            return Plan.NONE;
+        }
         if (review.lacksEngine()) {
             return withoutEngine(found);
         }
