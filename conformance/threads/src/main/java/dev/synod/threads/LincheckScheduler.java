@@ -26,6 +26,7 @@ import org.jetbrains.lincheck.jvm.agent.InstrumentationMode;
 import org.jetbrains.lincheck.jvm.agent.LincheckInstrumentation;
 import org.jetbrains.lincheck.trace.TraceContext;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Provides Lincheck's model checker as the scheduler. */
 @NullMarked
@@ -33,7 +34,9 @@ public final class LincheckScheduler implements Scheduler {
     private static final int PATIENT_LOOPS = 5_000;
     private static final int PATIENT_RECURSION = 200;
     /** The classes that record calls and steps. Lincheck runs their methods as they are, without a switch point. */
-    private static final List<String> RECORDERS = List.of("dev.synod.junit.threads.", "dev.synod.junit.TraceRecorder", "dev.synod.trace.");
+    private static final String[] RECORDERS = {"dev.synod.junit.threads.", "dev.synod.junit.TraceRecorder", "dev.synod.trace."};
+
+    private volatile @Nullable Thread inSession;
 
     /** Called by {@code IsolatedScheduler}. */
     public LincheckScheduler() {
@@ -41,13 +44,18 @@ public final class LincheckScheduler implements Scheduler {
 
     @Override
     public <T> T session(Supplier<T> work) {
+        if (Thread.currentThread().equals(inSession)) {
+            return work.get();
+        }
         List<T> result = new ArrayList<>();
         List<String> uninstrumented = new ArrayList<>();
         LincheckKt.withLincheckTestContext(InstrumentationMode.MODEL_CHECKING, () -> {
             LincheckPatch.apply(LincheckInstrumentation.INSTANCE.getInstrumentation());
+            inSession = Thread.currentThread();
             try {
                 result.add(work.get());
             } finally {
+                inSession = null;
                 Subject.RUNS.remove();
                 uninstrumented.addAll(Uninstrumented.endSession());
             }
@@ -117,6 +125,11 @@ public final class LincheckScheduler implements Scheduler {
 
     private static boolean isRecorder(String type) {
         // Lincheck asks this at every call of a method.
-        return type.startsWith("dev.synod.") && RECORDERS.stream().anyMatch(type::startsWith);
+        for (String prefix : RECORDERS) {
+            if (type.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -64,6 +64,12 @@ class RacesTest {
     @ParameterizedTest
     @ValueSource(strings = {"stack", "buffer", "cache", "lock"})
     void randomScenariosFindTheRaceWithEverySeed(String name) {
+        // In one session, the classes are instrumented and compiled once for all seeds.
+        DoubleSummaryStatistics seconds = new IsolatedScheduler().session(() -> findWithEverySeed(name));
+        System.out.printf("%s: mean %.1f s of CPU, at most %.1f s%n", name, seconds.getAverage(), seconds.getMax());
+    }
+
+    private static DoubleSummaryStatistics findWithEverySeed(String name) {
         DoubleSummaryStatistics seconds = new DoubleSummaryStatistics();
         for (long seed = 1; seed <= 20; seed++) {
             long each = seed;
@@ -72,7 +78,7 @@ class RacesTest {
                     .hasMessageContaining("reproducesTheFailure");
             seconds.accept(BesideLincheckTest.cpuSeconds() - start);
         }
-        System.out.printf("%s: mean %.1f s of CPU, at most %.1f s%n", name, seconds.getAverage(), seconds.getMax());
+        return seconds;
     }
 
     @Tag("sweep")

@@ -16,7 +16,8 @@ public interface Scheduler {
 
     /**
      * Does some work with instrumented classes. The other methods can be called only from it. One session runs at a time. If the work
-     * returns although a class could not be instrumented, the test is {@link Undecided}.
+     * returns although a class could not be instrumented, the test is {@link Undecided}. A session that the work starts in
+     * the same thread is part of this one.
      */
     <T> T session(Supplier<T> work);
 
