@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Loading a specification, dividing its next-state relation and generating its states each exist once. */
-@AnalyzeClasses(packages = "dev.synod", importOptions = {ImportOption.DoNotIncludeTests.class, FloorsTest.OwnClasses.class})
+@AnalyzeClasses(packages = {"dev.synod", "tlc2"}, importOptions = {ImportOption.DoNotIncludeTests.class, FloorsTest.OwnClasses.class})
 @ArchTag("sweep")
 class OneModelTest {
     @ArchTest

@@ -23,7 +23,7 @@ import org.apiguardian.api.API.Status;
  * Every package with public types says how stable it is, by itself or by the package around it, and {@code api.md} lists them. Run
  * with {@code -Psweep -Dsynod.write=true} to write that page anew.
  */
-@AnalyzeClasses(packages = "dev.synod", importOptions = {ImportOption.DoNotIncludeTests.class, FloorsTest.OwnClasses.class})
+@AnalyzeClasses(packages = {"dev.synod", "tlc2"}, importOptions = {ImportOption.DoNotIncludeTests.class, FloorsTest.OwnClasses.class})
 @ArchTag("sweep")
 class StabilityTest {
     private static final Path PAGE = Path.of("..", "docs", "api.md");
@@ -32,7 +32,8 @@ class StabilityTest {
     static void thePageListsEveryPackageByItsMark(JavaClasses classes) {
         Map<Status, TreeSet<String>> packages = new EnumMap<>(Status.class);
         for (JavaClass type : classes) {
-            if (type.getModifiers().contains(com.tngtech.archunit.core.domain.JavaModifier.PUBLIC)) {
+            if (type.getName().startsWith("dev.synod.")
+                    && type.getModifiers().contains(com.tngtech.archunit.core.domain.JavaModifier.PUBLIC)) {
                 JavaPackage marked = marked(type.getPackage());
                 assertThat(marked).as("@API of the package of " + type.getName() + ", or of one around it").isNotNull();
                 packages.computeIfAbsent(marked.getAnnotationOfType(API.class).status(), s -> new TreeSet<>())
