@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 final class RealMaven {
     static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
     static final String VERSION = element(ROOT.resolve("pom.xml"), "version");
-    private static final String SHORT_RUN = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+    private static final String SHORT_RUN = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m"
+            + " -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:disable";
     private static Path repository;
 
     record Build(int status, String output) {
@@ -45,13 +46,25 @@ final class RealMaven {
 
     static Build build(Path directory, String... arguments) throws IOException, InterruptedException {
         Path log = Files.createTempFile(repository().getParent(), "build", ".log");
-        Process process = command(directory, arguments).redirectOutput(log.toFile()).start();
+        ProcessBuilder builder = command(directory, arguments).redirectOutput(log.toFile());
+        builder.environment().put("MAVEN_OPTS", SHORT_RUN + classArchive());
+        Process process = builder.start();
         try {
             return new Build(process.waitFor(), Files.readString(log));
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
         }
+    }
+
+    /** Returns the options with which the first build archives its classes, and later ones use them. */
+    private static String classArchive() throws IOException {
+        Path archive = repository().resolveSibling("classes.jsa");
+        // Maven splits its options at spaces, and Java can only extend an archive that the JDK has.
+        if (archive.toString().contains(" ") || !System.getProperty("java.vm.info", "").contains("sharing")) {
+            return "";
+        }
+        return (Files.exists(archive) ? " -XX:SharedArchiveFile=" : " -XX:ArchiveClassesAtExit=") + archive;
     }
 
     static ProcessBuilder command(Path directory, String... arguments) throws IOException {
