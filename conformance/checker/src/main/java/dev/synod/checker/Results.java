@@ -88,8 +88,8 @@ final class Results {
             case LIVENESS -> new CheckResult.LivenessViolation(List.of(found.reason()), lasso(behaviour), details);
             case OUT_OF_TIME -> new CheckResult.LimitReached(Limit.TIME,
                     "the time limit of " + Words.duration(run.timeLimit().orElse(duration)) + " was reached", details);
-            case OUT_OF_MEMORY -> new CheckResult.LimitReached(Limit.MEMORY, found.reason() + "; the engine runs in Synod's own process, "
-                    + "so raise Java's -Xmx as well as the memory of the check", details);
+            case OUT_OF_MEMORY -> new CheckResult.LimitReached(Limit.MEMORY, found.reason() + "; give the check more memory. The engine"
+                    + " runs in Synod's own process, so Java's -Xmx must allow as much", details);
             case OUT_OF_DISK -> new CheckResult.LimitReached(Limit.DISK, found.reason(), details);
             case INCONSISTENT -> new CheckResult.ToolCrash(found.reason() + ". This is a bug in Synod; check the model with TLC",
                     List.of(), details);

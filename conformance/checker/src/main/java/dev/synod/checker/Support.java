@@ -7,11 +7,15 @@ import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.search.SearchResult;
+import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
 import dev.synod.spec.config.ConfigParser;
 import dev.synod.spec.config.Statements;
 import dev.synod.spec.resolved.Definition;
@@ -87,10 +91,19 @@ final class Support {
                 throw new Declined("PROPERTY " + name + " is an action");
             }
         }
+        model.symmetry().forEach(set -> SetValue.cast(new Evaluator(model.engine()).value(set)).forEach(Support::requirePermutation));
         // This fails if the name is not defined.
         configuration.names(Keyword.ALIAS).forEach(name -> Model.formula(model.engine(), name));
         if (model.behaviour().initial().isEmpty() && (!model.checks().isEmpty() || !model.liveness().isEmpty())) {
             throw new Declined("the configuration has something to check, but no specification");
+        }
+    }
+
+    private static void requirePermutation(Value value) {
+        FunctionValue function = FunctionValue.cast(value);
+        if (!function.domain().allMatch(key -> key.kind() == Value.Kind.MODEL)
+                || !function.domain().equals(ArraySet.of(function.values().clone()))) {
+            throw new EvalException("SYMMETRY has " + ValueText.brief(value) + ", which is no permutation of model values");
         }
     }
 
@@ -105,7 +118,7 @@ final class Support {
                 .map(source -> source.name() + " of module " + source.module()).sorted().findFirst();
     }
 
-    /** Declines a search that found no violation because there was no behaviour to check. */
+    /** Declines a search that found no violation but had no behaviour to check, or passed over an error. */
     static void requireBehaviours(Model model, SearchResult found) throws Declined {
         if (!found.reason().isEmpty()) {
             throw new Declined(found.reason());

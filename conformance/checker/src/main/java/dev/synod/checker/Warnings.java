@@ -48,8 +48,8 @@ final class Warnings {
                     + " behaviours that leave it are not checked (Specifying Systems, 14.3.5)", "Bound the model in its actions instead"));
         }
         if (SymmetricLiveness.appliesTo(model)) {
-            all.add(Finding.of(FindingKind.CHECKED_WITHOUT_SYMMETRY, "checked without SYMMETRY, which can hide a violation of liveness;"
-                    + " a complete search still counts symmetric states once"));
+            all.add(Finding.of(FindingKind.CHECKED_WITHOUT_SYMMETRY, "the states were checked without SYMMETRY, because it is unsound for"
+                    + " temporal properties; if the model holds, the counts are those with it"));
         }
         model.symmetry().forEach(symmetry -> Exprs.reach(symmetry, new HashSet<>(), part -> {
             if (part instanceof Expr.Call call && call.symbol() instanceof Definition used && used.is("TLC", "Permutations")

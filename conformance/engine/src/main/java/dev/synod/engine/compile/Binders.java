@@ -21,8 +21,11 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -43,7 +46,7 @@ final class Binders {
 
     Term term(Expr.Bind bind, Scope scope, Mode mode) {
         return switch (bind.binder()) {
-            case EXISTS, FOR_ALL -> quantifier(bind, 0, scope, scope, mode);
+            case EXISTS, FOR_ALL -> quantifier(bind, scope, mode);
             case IMAGE -> {
                 BiConsumer<Frame, Consumer<Value>> images = images(bind, scope, mode);
                 yield f -> {
@@ -73,6 +76,20 @@ final class Binders {
         };
     }
 
+    /** TLC varies the first symbol fastest. The order decides only which undefined elements a model check reports. */
+    private Term quantifier(Expr.Bind bind, Scope scope, Mode mode) {
+        List<Expr.Range> ranges = new ArrayList<>(bind.ranges());
+        if (ranges.size() > 1 && !unit.traced && unit.probes == null) {
+            Term[] sets = ranges.stream().map(range -> unit.set(range, bind.position(), scope, mode)).toArray(Term[]::new);
+            Pattern[] patterns = patterns(bind, scope);
+            Term body = unit.term(bind.body(), patterns[patterns.length - 1].scope(), mode);
+            return Quantifier.nested(bind, sets, patterns, body, isReversible(ranges));
+        } else if (unit.traced && isReversible(ranges)) {
+            Collections.reverse(ranges);
+        }
+        return quantifier(new Expr.Bind(bind.binder(), ranges, bind.body(), bind.position()), 0, scope, scope, mode);
+    }
+
     private Term quantifier(Expr.Bind bind, int index, Scope outside, Scope inside, Mode mode) {
         boolean wanted = bind.binder() == Binder.EXISTS;
         if (index == bind.ranges().size()) {
@@ -83,7 +100,8 @@ final class Binders {
         Term set = unit.set(range, bind.position(), outside, mode);
         Pattern pattern = unit.pattern(range.symbols(), range.tuple(), inside);
         Term body = quantifier(bind, index + 1, outside, pattern.scope(), mode);
-        Quantifier loop = new Quantifier(pattern, body, wanted, bind.position(), !unit.traced && unit.probes == null);
+        Quantifier loop = new Quantifier(pattern, body, wanted, bind.position(), unit.traced ? Quantifier.Ordering.SMALL_SETS
+                : unit.probes == null ? Quantifier.Ordering.FIRST_SETS : Quantifier.Ordering.NONE);
         if (unit.traced) {
             Parameters parameters = parameters(new Expr.Bind(bind.binder(), bind.ranges().subList(index, bind.ranges().size()), bind.body(),
                     bind.position()), inside, mode);
@@ -93,7 +111,14 @@ final class Binders {
                         : loop.find(f, Sets.forLoop(SetValue.cast(Proxy.plain(all)))));
             };
         }
-        return (Term.Guard) f -> loop.find(f, Sets.forLoop(SetValue.cast(set.eval(f)))) == wanted;
+        return loop.over(set);
+    }
+
+    /** Among different sets that vary, an empty one could hide that another is undefined. */
+    private static boolean isReversible(List<Expr.Range> ranges) {
+        return ranges.stream().allMatch(range -> Objects.equals(range.set(), ranges.get(0).set()))
+                || ranges.stream().map(Expr.Range::set)
+                        .allMatch(set -> set != null && set.level() == Level.CONSTANT && Exprs.free(set).isEmpty());
     }
 
     private static Predicate<Value> test(Frame f, Pattern pattern, Term body, boolean wanted) {

@@ -3,8 +3,10 @@ package dev.synod.engine.liveness;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Computes the {@link Labels} of the states that one worker expands, so that most predicates are evaluated in parallel. */
 @NullMarked
@@ -17,6 +19,7 @@ public final class Labeller {
     private final int[] enabling;
     private int fullyEvaluated;
     private boolean failed;
+    private @Nullable EvalException error;
 
     Labeller(Labels labels) {
         this.labels = labels;
@@ -42,7 +45,13 @@ public final class Labeller {
         } catch (EvalException | LimitException e) {
             // The analysis ignores incomplete labels. It meets the error itself if it needs that atom in that state.
             failed = true;
+            error = e instanceof EvalException failure && failure.isOfSpecification() ? failure : null;
         }
+    }
+
+    /** Returns the error of the specification that ended the labelling. */
+    public Optional<EvalException> error() {
+        return Optional.ofNullable(error);
     }
 
     /** Only an error matters here. */

@@ -79,7 +79,7 @@ public final class ModelSearch {
         Stop stop;
         try {
             Optional<Liveness.Lasso> lasso = explore();
-            return lasso.isEmpty() ? result(Verdict.SAFE, vacuous ? "no behaviour of the model is fair" : "", List.of(), -1, null)
+            return lasso.isEmpty() ? result(Verdict.SAFE, doubt(), List.of(), -1, null)
                     : result(Verdict.LIVENESS, lasso.get().property(), lasso.get().states(), lasso.get().loop(), null);
         } catch (Stop e) {
             stop = e;
@@ -92,6 +92,12 @@ public final class ModelSearch {
         search.descend(Math.max(0, stop.last.size() - 1));
         return result(stop.verdict, stop.reason, stop.last.isEmpty() || search.depth == 0 ? stop.last : behaviour(stop.last), -1,
                 stop.failure);
+    }
+
+    /** Returns why a search without a violation should not simply pass; empty if it should. */
+    private String doubt() {
+        return vacuous ? "no behaviour of the model is fair" : workers.stream().flatMap(worker -> worker.labelError().stream()).findFirst()
+                .map(error -> "a temporal formula cannot be evaluated in some state: " + Evaluation.message(error)).orElse("");
     }
 
     private Optional<Liveness.Lasso> explore() {

@@ -12,6 +12,7 @@ import dev.synod.engine.value.LimitException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -139,6 +140,11 @@ final class SearchWorker implements Successors {
             atoms = new AtomValues(space, Objects.requireNonNull(store.liveness).atoms());
         }
         return atoms;
+    }
+
+    /** Returns an error that it has met in a predicate of a temporal formula. */
+    Optional<EvalException> labelError() {
+        return labeller == null ? Optional.empty() : labeller.error();
     }
 
     /** Expands states of the current level until none is left or a pause is wanted. */
