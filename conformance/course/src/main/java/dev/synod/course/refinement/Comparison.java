@@ -159,6 +159,8 @@ public final class Comparison {
             outcomes.put(Check.LIVE, stops.orElseGet(() -> submitted.hidesState()
                     ? liveness(reference, liveness, List.of(), mostStates, seed)
                     : liveness(reference, liveness, List.of()).orElse(allows.outcome())));
+            outcomes.computeIfPresent(Check.LIVE, (check, live) -> !live.right() || !submitted.hidesState() ? live
+                    : Optional.of(starved(reference, liveness, mostStates, live)).filter(found -> !found.right()).orElse(live));
             return outcomes;
         }
         CommonWalks common = new CommonWalks(reference, submitted, allows.counterexample(), mostStates / 2, seed);
@@ -343,7 +345,7 @@ public final class Comparison {
         } else if (common < needed) {
             return Optional.of(Outcome.wrong(little + "reach " + common + " values of the mapping, and " + needed + " are needed."));
         }
-        return longest >= steps ? Optional.empty()
+        return longest >= steps || new Inclusion(submitted).hasCommonSteps(reference, steps, mostStates) ? Optional.empty()
                 : Optional.of(Outcome.wrong(little + "end after " + longest + " steps, and " + steps + " are needed."));
     }
 

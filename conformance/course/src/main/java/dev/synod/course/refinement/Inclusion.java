@@ -40,6 +40,8 @@ final class Inclusion {
         private final Set<Node> states;
         /** Whether some states are missing, here or before, because hidden steps go on without end. */
         private boolean cut;
+        /** These states, and those that hidden steps reach from them, once the steps after them are known. */
+        private List<Node> closure = List.of();
         private @Nullable Map<Value, Possible> after;
 
         private Possible(Set<Node> states, boolean cut) {
@@ -49,6 +51,10 @@ final class Inclusion {
 
         Set<Node> states() {
             return states;
+        }
+
+        List<Node> closure() {
+            return closure;
         }
 
         boolean isEmpty() {
@@ -95,6 +101,11 @@ final class Inclusion {
                 .collect(Collectors.toCollection(LinkedHashSet::new)), false));
     }
 
+    /** Returns one of some possible states, as if it were known to be the actual one. */
+    Possible only(Node node) {
+        return possible(Set.of(node), false);
+    }
+
     Possible next(Possible before, Value from, Value view) {
         Possible next = view.equals(from) ? before : after(before).get(view);
         return next != null ? next : possible(Set.of(), before.cut);
@@ -120,6 +131,7 @@ final class Inclusion {
             Map<Value, Possible> after = new HashMap<>();
             next.forEach((view, nodes) -> after.put(view, possible(nodes, before.cut)));
             before.after = after;
+            before.closure = List.copyOf(states);
         }
         return before.after;
     }
@@ -154,6 +166,19 @@ final class Inclusion {
             Prefix from = reached.get(expanded);
             next = included.successors(from.node()).stream().map(node -> extended(from, node)).toList();
         }
+    }
+
+    /** Returns whether a search finds a behaviour of both specifications in which the view changes so many times. */
+    boolean hasCommonSteps(MappedSpec other, int steps, int mostStates) {
+        List<Prefix> level = starts(other);
+        for (int i = 0; i < steps; i++) {
+            Set<Pair> seen = new HashSet<>();
+            level = level.stream().flatMap(from -> other.successors(from.node()).stream()
+                            .filter(node -> !node.view.equals(from.node().view)).map(node -> extended(from, node)))
+                    .filter(next -> !next.possible().isEmpty() && seen.add(new Pair(next.node(), next.possible())))
+                    .limit(mostStates).toList();
+        }
+        return !level.isEmpty();
     }
 
     /** Counts the views on behaviours that both specifications allow, until there are enough. */

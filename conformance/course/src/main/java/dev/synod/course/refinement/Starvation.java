@@ -1,6 +1,7 @@
 package dev.synod.course.refinement;
 
 import dev.synod.course.refinement.Inclusion.Possible;
+import dev.synod.course.refinement.MappedSpec.Node;
 import dev.synod.engine.State;
 import dev.synod.engine.compile.Context;
 import dev.synod.engine.compile.Context.Item;
@@ -27,11 +28,12 @@ import org.jspecify.annotations.NullMarked;
  * Searches a behaviour of a submission that violates a liveness property, although it meets the reference's fairness and its own.
  *
  * <p>An action of the reference is recognised by how it changes the view, and is enabled where the submission can make such a change.
- * A vertex of the graph stands for all states in which the submission may be, so that hidden steps count in its favour.
+ * A vertex of the graph is a state of the submission with all that its hidden steps reach, so that these count in its favour.
  */
 @NullMarked
 final class Starvation {
 
+    private final MappedSpec submission;
     private final MappedSpec reference;
     private final List<Vertex> vertices = new ArrayList<>();
     private final Map<Possible, Integer> numbers = new HashMap<>();
@@ -48,10 +50,11 @@ final class Starvation {
     private record Vertex(Value view, Possible submitted, Possible reference) { }
 
     Starvation(MappedSpec submitted, MappedSpec reference, int mostStates) {
+        this.submission = submitted;
         this.reference = reference;
         Inclusion inSubmitted = new Inclusion(submitted);
         Inclusion inReference = new Inclusion(reference);
-        submitted.initial().forEach(node -> number(new Vertex(node.view, inSubmitted.first(node.view), inReference.first(node.view))));
+        submitted.initial().forEach(node -> number(new Vertex(node.view, inSubmitted.only(node), inReference.first(node.view))));
         initial = vertices.size();
         while (successors.size() < Math.min(vertices.size(), mostStates) && vertices.size() < Inclusion.SUCCESSORS * mostStates) {
             Vertex from = vertices.get(successors.size());
@@ -60,8 +63,8 @@ final class Starvation {
             if (from.submitted().isCut() || from.reference().isCut()) {
                 break;
             }
-            successors.add(after.entrySet().stream().sorted(Comparator.comparingInt(next -> next.getValue().states().iterator().next().id))
-                    .map(next -> new Vertex(next.getKey(), next.getValue(), inReference.next(from.reference(), from.view(), next.getKey())))
+            successors.add(after.values().stream().flatMap(next -> next.states().stream()).sorted(Comparator.comparingInt(node -> node.id))
+                    .map(node -> new Vertex(node.view, inSubmitted.only(node), inReference.next(from.reference(), from.view(), node.view)))
                     .map(this::number).toList());
         }
         given = new FairActions(reference);
@@ -98,6 +101,13 @@ final class Starvation {
         } catch (FailedAtom e) {
             throw e.failure();
         }
+    }
+
+    /** The submission's actions may differ only in hidden variables, so they are recognised by its own states. */
+    private boolean takesOwn(Item action, int from, int to) {
+        Node target = vertices.get(to).submitted().states().iterator().next();
+        return vertices.get(from).submitted().closure().stream().anyMatch(node -> submission.successors(node).contains(target)
+                && submission.evaluator().holds(action.expr(), action.context(), node.state, target.state));
     }
 
     private Value view(int vertex) {
@@ -142,7 +152,7 @@ final class Starvation {
 
         private boolean holds(Item atom, int from, int to) {
             if (atom.expr().is(Builtin.ANGLE_ACTION)) {
-                return (submitted.contains(atom.context()) ? own : given).takes(atom, view(from), view(to));
+                return submitted.contains(atom.context()) ? takesOwn(atom, from, to) : given.takes(atom, view(from), view(to));
             }
             return reference.evaluator().holds(atom.expr(), atom.context(), reference.state(view(from)), reference.state(view(to)));
         }

@@ -222,6 +222,45 @@ class ComparisonTest {
         assertThat(live.run().isEmpty()).isEqualTo(right);
     }
 
+    /** Each request chooses a priority, which the mapping hides. */
+    private ModuleSource priorities(String name, String guard, String fairness) throws IOException {
+        return ModuleSource.of(Files.writeString(folder.resolve(name + ".tla"), """
+                ---- MODULE %s ----
+                EXTENDS Naturals
+                VARIABLES asks
+                Ask(p, k) == asks[p] = 0 /\\ asks' = [asks EXCEPT ![p] = k]
+                Serve(p) == asks[p] \\in 1..2 /\\ asks[3 - p] < 3 /\\ (%s) /\\ asks' = [asks EXCEPT ![p] = 3]
+                Again(p, k) == asks[p] = 3 /\\ asks' = [asks EXCEPT ![p] = k]
+                Spec == /\\ asks = <<0, 0>> /\\ [][\\E p, k \\in 1..2 : Ask(p, k) \\/ Serve(p) \\/ Again(p, k)]_asks
+                        /\\ \\A p \\in 1..2 : SF_asks(Serve(p)) /\\ %s
+                Served == \\A p \\in 1..2 : asks[p] = 1 ~> asks[p] = 3
+                Mapping == [asks |-> [p \\in 1..2 |-> IF asks[p] = 2 THEN 1 ELSE asks[p]]]
+                ====
+                """.formatted(name, guard, fairness)), List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            WF_asks(Again(p, 1) \\/ Again(p, 2)) | false
+            SF_asks(Again(p, 1))                 | true
+            """)
+    void aHiddenChoiceCanStarveUnlessItIsFair(String fairness, boolean live) throws IOException {
+        Map<Comparison.Check, Comparison.Outcome> outcomes =
+                new Comparison(priorities("Own", "asks[p] >= asks[3 - p]", fairness), new Example("example", Map.of(), List.of()))
+                        .with(priorities("Reference", "TRUE", "WF_asks(Again(p, 1))"), List.of(), List.of("Served"), 400, 1);
+
+        assertThat(outcomes.get(Comparison.Check.ALLOWS).right()).isTrue();
+        assertThat(outcomes.get(Comparison.Check.LIVE).right()).isEqualTo(live);
+    }
+
+    @Test
+    void aLockWithAnotherOrderKeepsItsInvariants() throws IOException {
+        Comparison lastFirst = new Comparison(lock("Own", "p = queue[Len(queue)]", "None"), new Example("example", Map.of(), List.of()));
+
+        assertThat(lastFirst.with(lock("Reference", "p = Head(queue)", "None"), List.of(), 400, 1).get(Comparison.Check.PROPERTIES).right())
+                .isTrue();
+    }
+
     @Test
     void aSpecificationThatLacksAnActionIsSafeAndNotLive() throws IOException {
         Map<Comparison.Check, Comparison.Outcome> outcomes =
