@@ -29,6 +29,11 @@ class BenchSearchCommandTest {
     @Test
     @Tag("sweep")
     void bothSearchesAreTimed() throws IOException {
+        // A model that takes so long is deep, which a check skips by default.
+        Files.writeString(folder.resolve("manifest.json"), """
+                {"sources": [], "authors": [], "tags": [], "modules": [{"path": "M.tla", "features": [], "models": [
+                  {"path": "M.cfg", "runtime": "00:05:00", "mode": "exhaustive search", "result": "success"}]}]}
+                """);
         assertThat(bench("Naturals", "INVARIANT Small").all()).containsPattern("M +7( +\\d+\\.\\d s){3}( +\\d+\\.\\d\\d){2}")
                 .contains("geometric mean").doesNotContain("library");
     }

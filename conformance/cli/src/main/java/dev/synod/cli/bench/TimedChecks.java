@@ -132,7 +132,7 @@ final class TimedChecks {
                     .map(entry -> Path.of(entry).toAbsolutePath().toString()).collect(Collectors.joining(File.pathSeparator));
             arguments.addAll(List.of("-cp", classPath, "dev.synod.cli.Main", "check", model.module().toString(),
                     "--cfg", model.config().file(work).toString(), "--engine", "synod", "--workers", Integer.toString(workers),
-                    "--rerun", "--json"));
+                    "--deep", "--rerun", "--json"));
             long start = System.nanoTime();
             String printed = java(work, arguments).output();
             double seconds = (System.nanoTime() - start) / 1e9;
