@@ -103,7 +103,7 @@ final class Support {
         FunctionValue function = FunctionValue.cast(value);
         if (!function.domain().allMatch(key -> key.kind() == Value.Kind.MODEL)
                 || !function.domain().equals(ArraySet.of(function.values().clone()))) {
-            throw new EvalException("SYMMETRY has " + ValueText.brief(value) + ", which is no permutation of model values");
+            throw new EvalException("SYMMETRY has " + ValueText.brief(value) + ", which is not a permutation of model values");
         }
     }
 

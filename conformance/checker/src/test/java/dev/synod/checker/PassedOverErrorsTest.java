@@ -54,8 +54,8 @@ class PassedOverErrorsTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             CONSTANT Spec <- Chain PROPERTY ; []<>(Assert(x # 1, "one") /\\ x = N) ; cannot be evaluated in some state
-            SYMMETRY ; Permutations({1, 2})                 ; no permutation of model values
-            SYMMETRY ; {a :> b @@ b :> b}                   ; no permutation of model values
+            SYMMETRY ; Permutations({1, 2})                 ; not a permutation of model values
+            SYMMETRY ; {a :> b @@ b :> b}                   ; not a permutation of model values
             """)
     void otherErrorsAreLeftToTlc(String keyword, String formula, String reason) {
         assertThatThrownBy(() -> check(keyword, formula, 2)).isInstanceOf(EngineRunner.Declined.class).hasMessageContaining(reason);

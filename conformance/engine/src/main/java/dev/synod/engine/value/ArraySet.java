@@ -157,7 +157,16 @@ public final class ArraySet extends SetValue {
     /** Returns the set without an element. */
     public ArraySet without(Value value) {
         int at = indexOf(value);
-        return at < 0 ? this : Shapes.inherited(new ArraySet(removed(elements, at)), this);
+        if (at < 0) {
+            return this;
+        }
+        ArraySet rest = new ArraySet(removed(elements, at));
+        Value[] known = samples;
+        // If all elements have one shape, the rest need not be scanned for it.
+        if (known != null && known.length == 1 && !rest.isEmpty()) {
+            rest.samples = known;
+        }
+        return rest;
     }
 
     static Value[] inserted(Value[] values, int at, Value value) {

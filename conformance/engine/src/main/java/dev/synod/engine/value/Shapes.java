@@ -66,15 +66,6 @@ final class Shapes {
         return false;
     }
 
-    /** Returns a subset, which is given the shape of a set if all elements of that have the same. */
-    static ArraySet inherited(ArraySet subset, ArraySet set) {
-        Value[] known = set.samples;
-        if (known != null && known.length == 1 && !subset.isEmpty()) {
-            subset.samples = known;
-        }
-        return subset;
-    }
-
     /** Returns one element of each shape. */
     private static Value[] samples(SetValue set) {
         Value[] known = set.samples;
