@@ -8,9 +8,11 @@ import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.engine.RunResult;
+import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.ProgressListener;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,5 +61,11 @@ class PassedOverErrorsTest {
             """)
     void otherErrorsAreLeftToTlc(String keyword, String formula, String reason) {
         assertThatThrownBy(() -> check(keyword, formula, 2)).isInstanceOf(EngineRunner.Declined.class).hasMessageContaining(reason);
+    }
+
+    @Test
+    void anEmptySetHidesNoUndefinedOneFromTheTrees() throws Exception {
+        assertThat(check("INVARIANT", "x = N => (\\A i \\in {1 \\div 0}, j \\in {} : i = j + x) = TRUE", 150).result())
+                .isInstanceOf(CheckResult.SpecError.class);
     }
 }

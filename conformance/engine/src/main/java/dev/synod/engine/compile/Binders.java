@@ -86,6 +86,15 @@ final class Binders {
             return Quantifier.nested(bind, sets, patterns, body, isReversible(ranges));
         } else if (unit.traced && isReversible(ranges)) {
             Collections.reverse(ranges);
+            if (ranges.stream().anyMatch(range -> !Objects.equals(range.set(), ranges.get(0).set()))) {
+                List<Term> sets = ranges.stream().map(range -> unit.set(range, bind.position(), scope, mode)).toList();
+                Term loops = quantifier(new Expr.Bind(bind.binder(), ranges, bind.body(), bind.position()), 0, scope, scope, mode);
+                return (Term.Guard) f -> {
+                    // An empty set must not hide that another is undefined.
+                    sets.forEach(set -> SetValue.cast(set.eval(f)));
+                    return loops.test(f);
+                };
+            }
         }
         return quantifier(new Expr.Bind(bind.binder(), ranges, bind.body(), bind.position()), 0, scope, scope, mode);
     }
