@@ -48,6 +48,11 @@ class PassedOverErrorsTest {
             1   ; \\A i \\in 1..x, j \\in {1 \\div x} : i = j
             150 ; \\E i \\in 1..2, j \\in 1..3 : i # j /\\ <<x>>[IF x = N THEN j - i ELSE 1] = x
             150 ; \\E i, j \\in 1..2 : i # j /\\ <<x>>[IF x = N THEN j - i ELSE 1] = x
+            150 ; \\E i \\in 1..2, j \\in 1..(y + 2) : i # j /\\ <<x>>[IF x = N THEN j - i ELSE 1] = x
+            1   ; 1 \\in {i \\in 0..2 : <<x, x>>[i] = x}
+            150 ; 1 \\in {i \\in 0..2 : <<x, x>>[IF x + y = 2 * N THEN i ELSE 1] = x}
+            150 ; x \\in {x} \\cup <<{y}>>[IF x + y = 2 * N THEN 0 ELSE 1]
+            150 ; LET Some(k) == {i \\in 0..k : <<x, x>>[IF x + y = 2 * N THEN i ELSE 1] = x} IN 7 \\notin Some(2) \\ {x}
             """)
     void anUndefinedElementInTlcsOrderIsAWarning(int last, String formula) throws Exception {
         assertThat(check("INVARIANT", formula, last).warnings()).extracting(Finding::kind).containsExactly(FindingKind.UNDEFINED_ELEMENT);
@@ -61,6 +66,47 @@ class PassedOverErrorsTest {
             """)
     void otherErrorsAreLeftToTlc(String keyword, String formula, String reason) {
         assertThatThrownBy(() -> check(keyword, formula, 2)).isInstanceOf(EngineRunner.Declined.class).hasMessageContaining(reason);
+    }
+
+    /** Each row has a set, and two elements of which TLC tries the first directly before the second. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            {[p |-> x, q |-> y + k] : k \\in 1..20} ; [p |-> x, q |-> y + 3] ; [p |-> x, q |-> y + 4]
+            {<<x, y, k>> : k \\in {a, b}}           ; <<x, y, a>>            ; <<x, y, b>>
+            SUBSET {-2, -1, x}                      ; {x}                    ; {-2, -1}
+            SUBSET {1, 2, 3}                        ; {3}                    ; {1, 2}
+            [{a, b} -> {-1, x}]                     ; a :> -1 @@ b :> x      ; a :> x @@ b :> -1
+            {x, x + 1} \\X {"s", "t", "u"}          ; <<x, "s">>             ; <<x, "t">>
+            """)
+    void inTheLastStateOnlyAnElementBeforeTheDecidingOneIsAWarning(String set, String first, String second) throws Exception {
+        String formula = "\\E e \\in %s : IF e = (%s) THEN 1 \\div (2 * N - x - y) < 0 ELSE e = (%s)";
+        assertThat(check("INVARIANT", formula.formatted(set, first, second), 110).warnings()).extracting(Finding::kind)
+                .containsExactly(FindingKind.UNDEFINED_ELEMENT);
+        assertThat(check("INVARIANT", formula.formatted(set, second, first), 110).warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            CONSTRAINT ; ~(\\E e \\in %s)
+            PROPERTY   ; <>(\\E e \\in %s)
+            """)
+    void constraintsAndTemporalFormulasFollowTheSameOrder(String keyword, String formula) throws Exception {
+        String body = "{<<k>> : k \\in 1..9} : x = N /\\ <<TRUE>>[IF e[1] = %d /\\ y = N THEN 0 ELSE 1]";
+        assertThat(check(keyword, formula.formatted(body.formatted(1)), 110).warnings()).extracting(Finding::kind)
+                .containsExactly(FindingKind.UNDEFINED_ELEMENT);
+        assertThat(check(keyword, formula.formatted(body.formatted(2)), 110).warnings()).isEmpty();
+    }
+
+    @Test
+    void enabledPassesOnlyIfAStepComesBeforeTheError() throws Exception {
+        String formula = "ENABLED \\E e \\in {<<k>> : k \\in 1..9} : x' = <<x>>[IF e[1] %s 1 THEN 1 ELSE 0]";
+        assertThat(check("INVARIANT", formula.formatted("="), 1).result()).isInstanceOf(CheckResult.Success.class);
+        assertThatThrownBy(() -> check("INVARIANT", formula.formatted("#"), 1)).isInstanceOf(EngineRunner.Declined.class);
+    }
+
+    @Test
+    void aFilterThatTlcKeepsLazyIsTestedOnlyForTheElement() throws Exception {
+        assertThat(check("INVARIANT", "{1} \\in {s \\in SUBSET {1, 2} : (CHOOSE k \\in s : TRUE) > -x}", 1).warnings()).isEmpty();
     }
 
     @Test

@@ -5,11 +5,9 @@ import dev.synod.engine.compile.Scope.ByName;
 import dev.synod.engine.compile.Scope.Closure;
 import dev.synod.engine.compile.Scope.Mode;
 import dev.synod.engine.trace.Proxy;
-import dev.synod.engine.trace.SetProxy;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.SetValue;
-import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
@@ -20,7 +18,6 @@ import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol.Declared;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.NullMarked;
@@ -32,8 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class Actions {
-    private static final int WIDEST_FORK = 4096;
-
     private final Unit unit;
     private final Routines routines;
     private final Operators operators;
@@ -88,7 +83,8 @@ final class Actions {
             Step[] steps = Structures.values(arms).stream().map(arm -> step(arm, scope, mode, then)).toArray(Step[]::new);
             return f -> steps[selector.applyAsInt(f)].run(f);
         } else if (expr instanceof Expr.Bind bind) {
-            return bind.binder() == Binder.EXISTS ? exists(bind, 0, scope, scope, mode, then)
+            return bind.binder() == Binder.EXISTS
+                    ? Alternatives.of(unit, bind, scope, mode, mode.isEnabling(), inside -> step(bind.body(), inside, mode, then))
                     : bind.binder() == Binder.FOR_ALL ? forAll(bind, scope, mode, then) : null;
         }
         return expr instanceof Expr.Call call ? call(call, scope, mode, then) : null;
@@ -175,71 +171,6 @@ final class Actions {
         };
     }
 
-    private Step exists(Expr.Bind bind, int index, Scope outside, Scope inside, Mode mode, Step then) {
-        if (index == bind.ranges().size()) {
-            return step(bind.body(), inside, mode, then);
-        }
-        Expr.Range range = bind.ranges().get(index);
-        Term set = unit.set(range, bind.position(), outside, mode);
-        Unit.Pattern pattern = unit.pattern(range.symbols(), range.tuple(), inside);
-        return forSome(set, pattern, bind.position(), exists(bind, index + 1, outside, pattern.scope(), mode, then));
-    }
-
-    static Step forSome(Term set, Unit.Pattern pattern, Position at, Step body) {
-        return f -> {
-            if (f.forks != null) {
-                return forkOver(set, f, at, element -> {
-                    pattern.bind(f, element);
-                    return body.run(f);
-                });
-            }
-            SetValue all = enumerable(set, f, at);
-            if (all instanceof ArraySet array) {
-                f.watch.tick();
-                for (int i = 0; i < array.size(); i++) {
-                    pattern.bind(f, array.get(i));
-                    if (body.run(f)) {
-                        return true;
-                    }
-                }
-                return false;
-            }
-            return all.anyMatch(element -> {
-                f.watch.tick();
-                pattern.bind(f, element);
-                return body.run(f);
-            });
-        };
-    }
-
-    /** The alternatives come in the order of their hashes, whatever form the set has, so that a tree has the order of the evaluator. */
-    private static boolean forkOver(Term set, Frame f, Position at, Predicate<Value> alternative) {
-        Value traced = f.recorder == null ? null : Proxy.opened(set.peek(f));
-        if (traced instanceof SetProxy proxy && proxy.fork(alternative)) {
-            return false;
-        }
-        SetValue all = enumerable(traced == null ? set : new Term.Fixed(Proxy.plain(traced)), f, at);
-        f.watch.tick();
-        if (all.bound() > WIDEST_FORK) {
-            f.requireUntraced();
-            return all.anyMatch(element -> {
-                f.watch.tick();
-                return alternative.test(element);
-            });
-        }
-        ArraySet listed = all.explicit();
-        return Objects.requireNonNull(f.forks).fork(listed.size(), i -> alternative.test(listed.get(i)));
-    }
-
-    private static SetValue enumerable(Term set, Frame f, Position at) {
-        try {
-            SetValue all = SetValue.cast(set.eval(f));
-            return all instanceof ArraySet ? all : all.isEnumerable() ? Sets.forLoop(all) : all.explicit();
-        } catch (EvalException e) {
-            throw e.at(at);
-        }
-    }
-
     /** A universal quantifier is a test if it has a value already, and else the conjunction of its instances. */
     private Step forAll(Expr.Bind bind, Scope scope, Mode mode, Step then) {
         Term test = unit.term(bind, scope, mode);
@@ -255,7 +186,7 @@ final class Actions {
             try {
                 holds = test.test(f);
             } catch (EvalException e) {
-                return instances(f, enumerable(set, f, bind.position()).explicit(), 0, pattern, end, body, then);
+                return instances(f, Alternatives.enumerable(set, f, bind.position()).explicit(), 0, pattern, end, body, then);
             }
             return holds && then.run(f);
         };
@@ -310,7 +241,7 @@ final class Actions {
                 f.watch.tick();
                 return f.assign(variable, element.settled(), then);
             };
-            return f.forks == null ? enumerable(set, f, at).anyMatch(assign) : forkOver(set, f, at, assign);
+            return Alternatives.any(set, f, at, mode.isEnabling(), assign);
         };
     }
 

@@ -40,7 +40,7 @@ public final class Anomalies {
         undefined.putIfAbsent(quantifier, error);
     }
 
-    /** Returns, for each quantifier that one element decided after its body was undefined for another, that error. */
+    /** Returns, for each quantifier or set that one element decided although it was undefined for another, that error. */
     public Map<Position, String> undefined() {
         return Map.copyOf(undefined);
     }

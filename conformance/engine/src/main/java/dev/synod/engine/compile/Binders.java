@@ -6,6 +6,7 @@ import dev.synod.engine.trace.MapProxy;
 import dev.synod.engine.trace.Proxy;
 import dev.synod.engine.trace.SetProxy;
 import dev.synod.engine.trace.TableProxy;
+import dev.synod.engine.trace.Untraceable;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.EvalException;
@@ -21,8 +22,6 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
-import dev.synod.spec.resolved.Exprs;
-import dev.synod.spec.resolved.Level;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -78,25 +77,27 @@ final class Binders {
 
     /** TLC varies the first symbol fastest. The order decides only which undefined elements a model check reports. */
     private Term quantifier(Expr.Bind bind, Scope scope, Mode mode) {
-        List<Expr.Range> ranges = new ArrayList<>(bind.ranges());
-        if (ranges.size() > 1 && !unit.traced && unit.probes == null) {
-            Term[] sets = ranges.stream().map(range -> unit.set(range, bind.position(), scope, mode)).toArray(Term[]::new);
-            Pattern[] patterns = patterns(bind, scope);
-            Term body = unit.term(bind.body(), patterns[patterns.length - 1].scope(), mode);
-            return Quantifier.nested(bind, sets, patterns, body, isReversible(ranges));
-        } else if (unit.traced && isReversible(ranges)) {
-            Collections.reverse(ranges);
-            if (ranges.stream().anyMatch(range -> !Objects.equals(range.set(), ranges.get(0).set()))) {
-                List<Term> sets = ranges.stream().map(range -> unit.set(range, bind.position(), scope, mode)).toList();
-                Term loops = quantifier(new Expr.Bind(bind.binder(), ranges, bind.body(), bind.position()), 0, scope, scope, mode);
-                return (Term.Guard) f -> {
-                    // An empty set must not hide that another is undefined.
-                    sets.forEach(set -> SetValue.cast(set.eval(f)));
-                    return loops.test(f);
-                };
-            }
+        if (bind.ranges().size() == 1 || unit.probes != null) {
+            return quantifier(bind, 0, scope, scope, mode);
         }
-        return quantifier(new Expr.Bind(bind.binder(), ranges, bind.body(), bind.position()), 0, scope, scope, mode);
+        Term[] sets = unit.sets(bind, scope, mode);
+        if (!unit.traced) {
+            Pattern[] patterns = unit.patterns(bind, scope);
+            return Quantifier.nested(bind, sets, patterns, unit.term(bind.body(), patterns[patterns.length - 1].scope(), mode));
+        }
+        List<Expr.Range> ranges = new ArrayList<>(bind.ranges());
+        Collections.reverse(ranges);
+        Term loops = quantifier(new Expr.Bind(bind.binder(), ranges, bind.body(), bind.position()), 0, scope, scope, mode);
+        return (Term.Guard) f -> {
+            try {
+                if (Quantifier.areEnumerable(f, sets)) {
+                    return loops.test(f);
+                }
+            } catch (EvalException e) {
+                // The plain evaluator decides whether the error matters.
+            }
+            throw new Untraceable();
+        };
     }
 
     private Term quantifier(Expr.Bind bind, int index, Scope outside, Scope inside, Mode mode) {
@@ -109,8 +110,7 @@ final class Binders {
         Term set = unit.set(range, bind.position(), outside, mode);
         Pattern pattern = unit.pattern(range.symbols(), range.tuple(), inside);
         Term body = quantifier(bind, index + 1, outside, pattern.scope(), mode);
-        Quantifier loop = new Quantifier(pattern, body, wanted, bind.position(), unit.traced ? Quantifier.Ordering.SMALL_SETS
-                : unit.probes == null ? Quantifier.Ordering.FIRST_SETS : Quantifier.Ordering.NONE);
+        Quantifier loop = new Quantifier(pattern, body, wanted, bind.position());
         if (unit.traced) {
             Parameters parameters = parameters(new Expr.Bind(bind.binder(), bind.ranges().subList(index, bind.ranges().size()), bind.body(),
                     bind.position()), inside, mode);
@@ -121,13 +121,6 @@ final class Binders {
             };
         }
         return loop.over(set);
-    }
-
-    /** Among different sets that vary, an empty one could hide that another is undefined. */
-    private static boolean isReversible(List<Expr.Range> ranges) {
-        return ranges.stream().allMatch(range -> Objects.equals(range.set(), ranges.get(0).set()))
-                || ranges.stream().map(Expr.Range::set)
-                        .allMatch(set -> set != null && set.level() == Level.CONSTANT && Exprs.free(set).isEmpty());
     }
 
     private static Predicate<Value> test(Frame f, Pattern pattern, Term body, boolean wanted) {
@@ -188,8 +181,8 @@ final class Binders {
     }
 
     private BiConsumer<Frame, Consumer<Value>> images(Expr.Bind bind, Scope scope, Mode mode) {
-        Term[] sets = bind.ranges().stream().map(range -> unit.set(range, bind.position(), scope, mode)).toArray(Term[]::new);
-        Pattern[] patterns = patterns(bind, scope);
+        Term[] sets = unit.sets(bind, scope, mode);
+        Pattern[] patterns = unit.patterns(bind, scope);
         Term body = unit.term(bind.body(), patterns[patterns.length - 1].scope(), mode);
         return (f, images) -> {
             SetValue[] values = new SetValue[sets.length];
@@ -213,21 +206,12 @@ final class Binders {
         });
     }
 
-    private Pattern[] patterns(Expr.Bind bind, Scope scope) {
-        Pattern[] patterns = new Pattern[bind.ranges().size()];
-        for (int i = 0; i < patterns.length; i++) {
-            Expr.Range range = bind.ranges().get(i);
-            patterns[i] = unit.pattern(range.symbols(), range.tuple(), i == 0 ? scope : patterns[i - 1].scope());
-        }
-        return patterns;
-    }
-
     /** Compiles a function. It is lazy if it is recursive, if its domain is large, or if it is undefined somewhere. */
     Term function(Expr.Bind bind, @Nullable Definition self, Scope scope, Mode mode) {
         List<Expr> sets = bind.ranges().stream().map(Expr.Range::set).filter(Objects::nonNull).toList();
         Term domain = unit.term(sets.size() == 1 ? sets.get(0) : new Expr.Op(Builtin.PRODUCT, sets, bind.position()), scope, mode);
         int selfSlot = unit.allocate(1);
-        Pattern[] patterns = patterns(bind, self == null ? scope : scope.with(self, new Scope.InSlot(selfSlot, mode, null, false)));
+        Pattern[] patterns = unit.patterns(bind, self == null ? scope : scope.with(self, new Scope.InSlot(selfSlot, mode, null, false)));
         Term body = unit.term(bind.body(), patterns[patterns.length - 1].scope(), mode);
         boolean recursive = self != null || readsOwnRow(bind.body(), scope);
         Term ordinary = f -> {

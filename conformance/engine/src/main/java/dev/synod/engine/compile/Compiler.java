@@ -126,7 +126,7 @@ final class Compiler extends Unit {
     }
 
     Term member(int slot, Expr set, Scope scope, Mode mode) {
-        return operators.member(slot, set, scope, mode, false);
+        return new Membership(this).member(slot, set, scope, mode, false);
     }
 
     /** Returns the term that all programs share for a constant definition. It is compiled when it is first evaluated. */

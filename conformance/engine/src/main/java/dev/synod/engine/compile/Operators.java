@@ -15,10 +15,8 @@ import dev.synod.engine.value.StrictComparisons;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.Builtin;
-import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
-import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol;
 import java.util.Arrays;
@@ -30,9 +28,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Operators {
     private final Unit unit;
+    private final Membership membership;
 
     Operators(Unit unit) {
         this.unit = unit;
+        membership = new Membership(unit);
     }
 
     Term term(Expr.Op op, Scope scope, Mode mode) {
@@ -185,23 +185,9 @@ final class Operators {
         return f.watch.isStrict() ? StrictComparisons.subset(a, b) : Comparisons.subset(a, b);
     }
 
-    /** In a model check, an operand of a union that cannot be compared with the element matters only if the other does not have it. */
-    private static boolean inEither(Frame f, Term left, Term right) {
-        boolean inLeft;
-        try {
-            inLeft = left.test(f);
-        } catch (EvalException.Incomparable e) {
-            if (f.watch.isStrict() && right.test(f)) {
-                return true;
-            }
-            throw e;
-        }
-        return inLeft || right.test(f);
-    }
-
     private Term enabled(Expr action, Scope scope, Mode mode) {
         int outerReads = unit.reads;
-        Frame.Step step = unit.step(action, scope, new Mode(false, mode.state(), new Object(), mode.substituted), f -> true);
+        Frame.Step step = unit.step(action, scope, mode.enabling(), f -> true);
         unit.reads = outerReads | (mode.primed ? Unit.READS_NEXT : Unit.READS_NOW);
         int width = unit.globals.width();
         return (Guard) f -> f.between(mode.primed ? f.next : f.now, new Value[width], List.of(), step);
@@ -209,58 +195,9 @@ final class Operators {
 
     private Term in(Expr.Op op, Scope scope, Mode mode) {
         Term element = unit.term(op.operand(0), scope, mode);
-        if (unit.probes == null && isComposed(op.operand(1), scope)) {
-            int slot = unit.allocate(1);
-            Term member = member(slot, op.operand(1), scope, mode, true);
-            return (Guard) f -> {
-                f.slots[slot] = element.eval(f);
-                return member.test(f);
-            };
+        if (unit.probes == null && membership.isComposed(op.operand(1), scope)) {
+            return membership.test(element, op.operand(1), scope, mode);
         }
         return applied(Builtin.IN, element, unit.term(op.operand(1), scope, mode));
-    }
-
-    /** Returns whether a set depends on the state and is built from others in a way that a membership test need not follow through. */
-    private boolean isComposed(Expr set, Scope scope) {
-        Scope.Closure callee = set instanceof Expr.Call call ? unit.callee(call, scope) : null;
-        return scope.level(set) != Level.CONSTANT && (set.is(Builtin.CUP) || set.is(Builtin.CAP) || set.is(Builtin.DIFFERENCE)
-                || set instanceof Expr.Bind bind && bind.binder() == Binder.FILTER
-                || callee != null && Unit.is(callee, Definition.Kind.OPERATOR) && !(callee.body instanceof Expr.Call)
-                        && isComposed(callee.body, callee.scope));
-    }
-
-    private static Guard isIn(int slot, Term set, boolean strict) {
-        return strict ? f -> f.watch.member(f.slots[slot], SetValue.cast(set.eval(f)))
-                : f -> f.watch.isIn(f.slots[slot], SetValue.cast(set.eval(f)));
-    }
-
-    /** Compiles the test whether the value in a slot is in a set, without building more of the set than needed. */
-    Term member(int slot, Expr set, Scope scope, Mode mode, boolean strict) {
-        unit.use(slot, 0);
-        if (!isComposed(set, scope)) {
-            Term whole = unit.term(set, scope, mode);
-            return !unit.traced ? isIn(slot, whole, strict)
-                    : TracedTerms.operator(Builtin.IN, new Term[] {new Term.Slot(slot), whole}, plain -> isIn(slot, plain[1], strict));
-        } else if (set instanceof Expr.Call call) {
-            Unit.Entered entered = unit.enter(Objects.requireNonNull(unit.callee(call, scope)), call.arguments(), scope, mode, false);
-            return Names.clearing(unit.nested(set.position(), () -> member(slot, entered.body(), entered.scope(), mode, strict)), entered);
-        } else if (set instanceof Expr.Bind filter) {
-            Expr.Range range = filter.ranges().get(0);
-            Term inBase = member(slot, Objects.requireNonNull(range.set()), scope, mode, strict);
-            Unit.Pattern pattern = unit.pattern(range.symbols(), range.tuple(), scope);
-            Term body = unit.term(filter.body(), pattern.scope(), mode);
-            return (Guard) f -> {
-                if (!inBase.test(f)) {
-                    return false;
-                }
-                pattern.bind(f, f.slots[slot]);
-                return body.test(f);
-            };
-        }
-        boolean cup = set.is(Builtin.CUP);
-        Term left = member(slot, set.parts().get(0), scope, mode, strict && !cup);
-        Term right = member(slot, set.parts().get(1), scope, mode, strict && !cup);
-        boolean wanted = set.is(Builtin.CAP);
-        return cup ? (Guard) f -> inEither(f, left, right) : (Guard) f -> left.test(f) && right.test(f) == wanted;
     }
 }

@@ -1,5 +1,7 @@
 package dev.synod.engine.compile;
 
+import dev.synod.engine.trace.Proxy;
+import dev.synod.engine.trace.SetProxy;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.Order;
@@ -9,81 +11,61 @@ import dev.synod.engine.value.Value;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Position;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The loop of a quantifier over one set. An element for which the body is undefined matters only if no other element decides, so the result
- * does not depend on the order. A model check reports that element, because TLC stops there.
+ * does not depend on the order. A model check follows TLC's order and reports that element, because TLC stops there.
  */
 @NullMarked
 final class Quantifier {
-    /** A model check tries so many elements in TLC's order, so that it meets the errors that TLC meets. Sorting is too slow for all. */
-    private static final int ORDERED_ELEMENTS = 20_000;
-    private static final int SMALL_SET = 16;
-
     private final Unit.Pattern pattern;
     private final Term body;
     private final boolean wanted;
     private final Position position;
-    /** Threads share it without a lock; a lost update only sorts one more set. */
-    private int leftToOrder;
-    private final int alwaysOrdered;
-    private @Nullable Sorted last;
-
-    /** Which sets a model check tries in TLC's order. */
-    enum Ordering {
-        NONE,
-        /** The first ones, and the last of them whenever it comes again, as a constant does. */
-        FIRST_SETS,
-        /** All small ones, for a tree, whose paths must not depend on when they were learnt. */
-        SMALL_SETS
-    }
-
-    private record Sorted(ArraySet set, List<Value> elements) {
-    }
 
     /** Takes the value of the body that decides. */
-    Quantifier(Unit.Pattern pattern, Term body, boolean wanted, Position position, Ordering ordering) {
+    Quantifier(Unit.Pattern pattern, Term body, boolean wanted, Position position) {
         this.pattern = pattern;
         this.body = body;
         this.wanted = wanted;
         this.position = position;
-        leftToOrder = ordering == Ordering.FIRST_SETS ? ORDERED_ELEMENTS : 0;
-        alwaysOrdered = ordering == Ordering.SMALL_SETS ? SMALL_SET : 0;
     }
 
-    /** Returns the term of a quantifier with several sets. A model check nests the loops as TLC does: at first, or always if reversible. */
-    static Term nested(Expr.Bind bind, Term[] sets, Unit.Pattern[] patterns, Term body, boolean reversible) {
+    /** Returns the term of a quantifier with several sets. A model check varies the first symbol fastest, as TLC does. */
+    static Term nested(Expr.Bind bind, Term[] sets, Unit.Pattern[] patterns, Term body) {
         boolean wanted = bind.binder() == Binder.EXISTS;
         Term asWritten = body;
         for (int i = sets.length - 1; i >= 0; i--) {
-            asWritten = new Quantifier(patterns[i], asWritten, wanted, bind.position(), Ordering.NONE).over(sets[i]);
+            asWritten = new Quantifier(patterns[i], asWritten, wanted, bind.position()).over(sets[i]);
         }
-        Quantifier innermost = new Quantifier(patterns[0], body, wanted, bind.position(), Ordering.FIRST_SETS);
+        Quantifier innermost = new Quantifier(patterns[0], body, wanted, bind.position());
         Term reversed = innermost.over(sets[0]);
         for (int i = 1; i < sets.length; i++) {
-            reversed = new Quantifier(patterns[i], reversed, wanted, bind.position(), Ordering.FIRST_SETS).over(sets[i]);
+            reversed = new Quantifier(patterns[i], reversed, wanted, bind.position()).over(sets[i]);
         }
-        return innermost.whileOrdering(sets, reversed, asWritten, reversible ? reversed : asWritten);
+        return innermost.inEitherOrder(sets, reversed, asWritten);
     }
 
-    private Term.Guard whileOrdering(Term[] sets, Term reversed, Term asWritten, Term later) {
+    /** Evaluates all sets of a quantifier, so that an empty one cannot hide that another is undefined. Returns whether they are finite. */
+    static boolean areEnumerable(Frame f, Term[] sets) {
+        for (Term set : sets) {
+            Value all = Proxy.opened(set.peek(f));
+            if (!(all instanceof SetProxy) && !SetValue.cast(Proxy.plain(all)).isEnumerable()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private Term.Guard inEitherOrder(Term[] sets, Term reversed, Term asWritten) {
         return f -> {
             if (!f.watch.isStrict()) {
                 return asWritten.test(f);
-            } else if (leftToOrder <= 0) {
-                return later.test(f);
             }
-            leftToOrder--;
             try {
-                for (Term set : sets) {
-                    if (!SetValue.cast(set.eval(f)).isEnumerable()) {
-                        return asWritten.test(f);
-                    }
-                }
-                return reversed.test(f);
+                return (areEnumerable(f, sets) ? reversed : asWritten).test(f);
             } catch (EvalException e) {
                 // A set may be undefined only where an earlier one is empty.
                 EvalException failure = recovered(null, e);
@@ -104,13 +86,13 @@ final class Quantifier {
         if (!(set instanceof ArraySet array)) {
             return findLazily(f, set);
         }
-        List<Value> ordered = f.watch.isStrict() ? inTlcOrder(array) : null;
+        Value[] ordered = f.watch.isStrict() ? Order.of(array) : null;
         EvalException failure = null;
         f.watch.tick();
         for (int i = 0; i < array.size(); i++) {
             boolean decides = false;
             try {
-                pattern.bind(f, ordered == null ? array.get(i) : ordered.get(i));
+                pattern.bind(f, ordered == null ? array.get(i) : ordered[i]);
                 decides = body.test(f) == wanted;
             } catch (EvalException e) {
                 failure = recovered(failure, e);
@@ -122,25 +104,9 @@ final class Quantifier {
         return result(f, false, failure);
     }
 
-    /** Returns null if that is not worth the time. */
-    @SuppressWarnings("ReferenceEquality")
-    private @Nullable List<Value> inTlcOrder(ArraySet set) {
-        Sorted known = last;
-        if (known != null && known.set() == set) {
-            return known.elements();
-        } else if (leftToOrder > 0) {
-            leftToOrder -= set.size() + 1;
-        } else if (set.size() < 2 || set.size() > alwaysOrdered) {
-            return null;
-        }
-        known = new Sorted(set, new Order().sort(set));
-        last = known;
-        return known.elements();
-    }
-
     private boolean findLazily(Frame f, SetValue set) {
         EvalException[] failure = new EvalException[1];
-        boolean found = set.anyMatch(element -> {
+        boolean found = f.watch.anyMatch(set, element -> {
             f.watch.tick();
             try {
                 pattern.bind(f, element);

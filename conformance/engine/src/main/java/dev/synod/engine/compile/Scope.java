@@ -93,6 +93,10 @@ record Scope(@Nullable Symbol symbol, @Nullable Meaning meaning, @Nullable Scope
         }
     }
 
+    /** The token of a next state under ENABLED. */
+    private static final class Possible {
+    }
+
     /** Which states the variables refer to. ENABLED and composition introduce other states, each with a token of its own. */
     static final class Mode {
         /** The state in which a program starts. */
@@ -113,6 +117,16 @@ record Scope(@Nullable Symbol symbol, @Nullable Meaning meaning, @Nullable Scope
 
         static Mode top() {
             return new Mode(false, FIRST, new Object(), Map.of());
+        }
+
+        /** Returns the mode of the action under an ENABLED. */
+        Mode enabling() {
+            return new Mode(false, state(), new Possible(), substituted);
+        }
+
+        /** Returns whether the first step that is found ends the search for one. */
+        boolean isEnabling() {
+            return next instanceof Possible;
         }
 
         Mode prime() {

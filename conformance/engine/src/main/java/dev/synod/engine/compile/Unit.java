@@ -219,6 +219,21 @@ abstract class Unit {
         return new Pattern(first, tuple ? symbols.size() : 0, scope);
     }
 
+    /** Returns a pattern for each range. The last one has the scope of the body. */
+    final Pattern[] patterns(Expr.Bind bind, Scope outside) {
+        Pattern[] patterns = new Pattern[bind.ranges().size()];
+        for (int i = 0; i < patterns.length; i++) {
+            Expr.Range range = bind.ranges().get(i);
+            patterns[i] = pattern(range.symbols(), range.tuple(), i == 0 ? outside : patterns[i - 1].scope());
+        }
+        return patterns;
+    }
+
+    /** Compiles the sets of all ranges. */
+    final Term[] sets(Expr.Bind bind, Scope scope, Mode mode) {
+        return bind.ranges().stream().map(range -> set(range, bind.position(), scope, mode)).toArray(Term[]::new);
+    }
+
     /** Compiles the set of a range. */
     final Term set(Expr.Range range, Position at, Scope scope, Mode mode) {
         return range.set() == null ? Term.failing(range.symbols().get(0).name() + " is not bounded by a set, so its values cannot be"

@@ -6,6 +6,7 @@ import dev.synod.engine.trace.Untraceable;
 import dev.synod.engine.value.Comparisons;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.OrderedSearch;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.StrictComparisons;
 import dev.synod.engine.value.Value;
@@ -111,6 +112,11 @@ public final class Watch {
     /** Returns {@code value \in set} in the same way. */
     boolean isIn(Value value, SetValue set) {
         return isStrict() ? StrictComparisons.member(value, set) : set.contains(value);
+    }
+
+    /** Returns whether an element passes a test. A model check follows TLC's order, so that it meets the errors that TLC meets. */
+    boolean anyMatch(SetValue set, Predicate<Value> test) {
+        return isStrict() ? OrderedSearch.anyMatch(set, test) : set.anyMatch(test);
     }
 
     /** Starts or ends a traced evaluation. It may evaluate more than the plain one, and so leaves new anomalies to that. */

@@ -55,7 +55,8 @@ final class Witnesses {
         if (expr instanceof Expr.Op op) {
             return operator(op, wanted, scope, mode);
         } else if (expr instanceof Expr.Bind bind && bind.binder() == (wanted ? Binder.EXISTS : Binder.FOR_ALL)) {
-            return instances(bind, 0, scope, scope, mode);
+            // Where a violation is the aim, a check passes only if all alternatives were evaluated.
+            return Alternatives.of(unit, bind, scope, mode, !splitsTypes, inside -> step(bind.body(), wanted, inside, mode));
         } else if (expr instanceof Expr.Instantiated instance) {
             return step(instance.body(), wanted, scope, unit.within(instance, scope, mode));
         } else if (expr instanceof Expr.Let let) {
@@ -105,18 +106,8 @@ final class Witnesses {
                 || expr instanceof Expr.Call name && name.symbol() instanceof Symbol.Declared;
     }
 
-    private Frame.Step instances(Expr.Bind bind, int index, Scope outside, Scope inside, Mode mode) {
-        if (index == bind.ranges().size()) {
-            return step(bind.body(), bind.binder() == Binder.EXISTS, inside, mode);
-        }
-        Expr.Range range = bind.ranges().get(index);
-        Term set = unit.set(range, bind.position(), outside, mode);
-        Unit.Pattern pattern = unit.pattern(range.symbols(), range.tuple(), inside);
-        return Actions.forSome(set, pattern, bind.position(), instances(bind, index + 1, outside, pattern.scope(), mode));
-    }
-
     private Frame.Step enabled(Expr action, Scope scope, Mode mode) {
-        Frame.Step step = unit.step(action, scope, new Mode(false, mode.now, new Object(), mode.substituted), Frame::resume);
+        Frame.Step step = unit.step(action, scope, mode.enabling(), Frame::resume);
         int width = unit.globals.width();
         return f -> {
             Value[] outer = f.next;

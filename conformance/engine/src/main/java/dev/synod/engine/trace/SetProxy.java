@@ -4,6 +4,7 @@ import dev.synod.engine.packed.StoredValue;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.Order;
 import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.StrictComparisons;
 import dev.synod.engine.value.Value;
@@ -118,7 +119,7 @@ public final class SetProxy extends Proxy {
     /** Returns whether an element passes a test. Every element for which the plain evaluator could fail first is tested. */
     public boolean anyMatch(@Nullable Object identity, Predicate<Value> test) {
         Sorted sorted = sort(identity, test);
-        for (Value element : Sets.union(sorted.untested(), added).explicit().toArray()) {
+        for (Value element : Order.of(Sets.union(sorted.untested(), added).explicit())) {
             if (passes(element, test)) {
                 return true;
             }

@@ -17,12 +17,19 @@ public final class ArraySet extends SetValue {
 
     /** Each has its hash computed. */
     final Value[] elements;
+    /** Kept for {@link Order}. Threads that race to set it write the same. */
+    @Nullable Sorted sorted;
     /** A hash table of the indices plus one, for a set that is searched often. Threads that race to set it write the same. */
     private volatile int @Nullable [] table;
     private int searches;
 
-    ArraySet(Value[] sorted) {
-        elements = sorted;
+    /** The elements in TLC's order, and what the comparisons have met. */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Sorted(Value[] elements, boolean guessed, boolean comparedDomains) {
+    }
+
+    ArraySet(Value[] byHash) {
+        elements = byHash;
     }
 
     /** Returns the set of some values. It may reorder and keep the array. */

@@ -27,6 +27,10 @@ final class FilteredSet extends LazySet {
         return base;
     }
 
+    boolean passes(Value element) {
+        return test.test(element);
+    }
+
     @Override
     public boolean contains(Value value) {
         return base.contains(value) && test.test(value);

@@ -26,12 +26,17 @@ abstract class LazySet extends SetValue {
 
     @Override
     public final boolean anyMatch(Predicate<Value> test) {
+        return beginEnumeration() ? explicit().anyMatch(test) : enumerate(test);
+    }
+
+    /** Notes an enumeration, and returns whether it should use the stored elements. Fails if the set cannot be enumerated. */
+    final boolean beginEnumeration() {
         if (elements != null || enumeratedBefore && bound() <= REMEMBERED) {
-            return explicit().anyMatch(test);
+            return true;
         }
         requireEnumerable();
         enumeratedBefore = true;
-        return enumerate(test);
+        return false;
     }
 
     private void requireEnumerable() {

@@ -32,9 +32,38 @@ public final class Order implements Comparator<Value> {
 
     /** Returns the elements of a set in this order. */
     public List<Value> sort(SetValue set) {
-        Value[] all = set.explicit().elements.clone();
+        return Arrays.asList(elements(set.explicit()).clone());
+    }
+
+    /** Returns the elements in the order in which the bundled TLC tries them. The array must not be changed. */
+    public static Value[] of(ArraySet set) {
+        return set.size() < 2 ? set.elements : remembered(set).elements();
+    }
+
+    private static ArraySet.Sorted remembered(ArraySet set) {
+        ArraySet.Sorted known = set.sorted;
+        if (known == null) {
+            Order order = new Order();
+            known = new ArraySet.Sorted(order.sortedCopy(set), order.guessed, order.comparedDomains);
+            set.sorted = known;
+        }
+        return known;
+    }
+
+    private Value[] sortedCopy(ArraySet set) {
+        Value[] all = set.elements.clone();
         Arrays.sort(all, this);
-        return Arrays.asList(all);
+        return all;
+    }
+
+    private Value[] elements(ArraySet set) {
+        if (domainsFirst) {
+            return sortedCopy(set);
+        }
+        ArraySet.Sorted known = remembered(set);
+        guessed |= known.guessed();
+        comparedDomains |= known.comparedDomains();
+        return known.elements();
     }
 
     /** Returns whether a comparison has met two strings whose order in TLC depends on the run. They are ordered alphabetically. */
@@ -73,19 +102,27 @@ public final class Order implements Comparator<Value> {
             return a.isEnumerable() == b.isEnumerable() ? a.toString().compareTo(b.toString()) : a.isEnumerable() ? -1 : 1;
         }
         int bySize = a.cardinality().compare(b.cardinality());
-        return bySize != 0 ? bySize : lists(sort(a), sort(b));
+        return bySize != 0 ? bySize : lists(elements(a.explicit()), elements(b.explicit()));
     }
 
     private int functions(FunctionValue a, FunctionValue b) {
         if (a instanceof TupleValue left && b instanceof TupleValue right) {
-            return left.size() != right.size() ? Integer.compare(left.size(), right.size())
-                    : lists(Arrays.asList(left.values()), Arrays.asList(right.values()));
+            return left.size() != right.size() ? Integer.compare(left.size(), right.size()) : lists(left.values(), right.values());
         }
         if (!a.domain().equals(b.domain())) {
             comparedDomains = true;
             return !domainsFirst && a.domain().isEnumerable() && b.domain().isEnumerable() ? entries(a, b)
                     : compare(a.domain(), b.domain());
         }
+        ArraySet.Sorted keys = remembered(a.keys());
+        if (!keys.guessed() && !keys.comparedDomains()) {
+            int result = 0;
+            for (int i = 0; result == 0 && i < keys.elements().length; i++) {
+                result = compare(a.apply(keys.elements()[i]), b.apply(keys.elements()[i]));
+            }
+            return result;
+        }
+        // An uncertain order matters only among the arguments at which the functions differ.
         Value first = null;
         for (Value key : a.keys().elements) {
             if (!a.apply(key).equals(b.apply(key)) && (first == null || compare(key, first) < 0)) {
@@ -100,19 +137,19 @@ public final class Order implements Comparator<Value> {
         if (result != 0) {
             return result;
         }
-        List<Value> left = sort(a.domain());
-        List<Value> right = sort(b.domain());
-        for (int i = 0; result == 0 && i < left.size(); i++) {
-            int byKey = compare(left.get(i), right.get(i));
-            result = byKey != 0 ? byKey : compare(a.apply(left.get(i)), b.apply(right.get(i)));
+        Value[] left = elements(a.keys());
+        Value[] right = elements(b.keys());
+        for (int i = 0; result == 0 && i < left.length; i++) {
+            int byKey = compare(left[i], right[i]);
+            result = byKey != 0 ? byKey : compare(a.apply(left[i]), b.apply(right[i]));
         }
         return result;
     }
 
-    private int lists(List<Value> a, List<Value> b) {
+    private int lists(Value[] a, Value[] b) {
         int result = 0;
-        for (int i = 0; result == 0 && i < a.size(); i++) {
-            result = compare(a.get(i), b.get(i));
+        for (int i = 0; result == 0 && i < a.length; i++) {
+            result = compare(a[i], b[i]);
         }
         return result;
     }

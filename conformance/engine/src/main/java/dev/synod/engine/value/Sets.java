@@ -100,6 +100,11 @@ public final class Sets {
         return set instanceof LazySet && set.bound() > LazySet.SMALL;
     }
 
+    /** Returns whether both TLC and the engine apply a filter to all elements of a set, and not only to those that are asked for. */
+    public static boolean isFilteredAtOnce(SetValue set) {
+        return !(set instanceof LazySet) || set instanceof Interval && !staysLazy(set);
+    }
+
     /** Returns a set in the form that is fastest to loop over, with its elements in the same order. */
     public static SetValue forLoop(SetValue set) {
         return set instanceof Interval range ? range.shared() : set;
