@@ -84,18 +84,20 @@ record Members(Recorder recorder, Field field, int base) {
         Slots notRejected = selection.candidates;
         int balance = 0;
         List<Runnable> needs = new ArrayList<>();
-        for (int slot = selection.judged; slot < end; slot++) {
+        boolean isFirst = selection.judged == 0 && !(selection.test instanceof Absentee);
+        int first = selection.test instanceof Absentee absent ? Math.max(selection.judged, absent.differsBelow()) : selection.judged;
+        for (int slot = first; slot < end; slot++) {
             if (selection.candidates.has(slot) && field.isUsed(slot)) {
                 Boolean result = recorder.speculate(base + field.position(slot), field.value(slot), test, needs);
                 boolean passes = result != null && result;
                 passing = passing.with(slot, passes);
                 undecided = undecided.with(slot, result == null);
-                notRejected = selection.judged == 0 ? notRejected.with(slot, passes) : notRejected;
+                notRejected = isFirst ? notRejected.with(slot, passes) : notRejected;
                 balance += passes ? 1 : -2;
             }
         }
         // If most members pass, later ones are expected to pass too.
-        passing = selection.judged == 0 && balance > 0 ? notRejected : passing;
+        passing = isFirst && balance > 0 ? notRejected : passing;
         boolean changed = !passing.equals(selection.passing) || !undecided.equals(selection.undecided);
         if (selection.wanted == null && !needs.isEmpty()) {
             selection.wanted = mostNeeded(needs, selection.undecided.equals(Slots.NONE) ? SEVERAL : 1);

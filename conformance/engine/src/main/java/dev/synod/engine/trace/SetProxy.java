@@ -51,8 +51,8 @@ public final class SetProxy extends Proxy {
         if (slot >= 0) {
             return slots.has(slot) && members.has(slot);
         }
-        ArraySet one = ArraySet.of(new StoredValue(value).value());
-        return anyMatch(List.of("contains", one), element -> isIn(element, one));
+        Absentee absentee = recorder.tree().absentee(members.field(), value);
+        return anyMatch(absentee, element -> isIn(element, absentee.alone));
     }
 
     /** Returns whether a set has a value, with which all of its elements must be comparable. */

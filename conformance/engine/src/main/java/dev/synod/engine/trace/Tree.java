@@ -30,6 +30,7 @@ public final class Tree {
     private final List<Part> grown = new ArrayList<>();
     private final Map<Field, Integer> assumedChunks = new HashMap<>();
     private final Map<Value, Integer> numbers = new HashMap<>();
+    private final Map<List<Object>, Absentee> absentees = new HashMap<>();
     private final List<Value> values = new ArrayList<>();
     private final BitSet places = new BitSet();
     private final int factorAfter;
@@ -67,7 +68,7 @@ public final class Tree {
 
     /** Returns about how much memory the tree takes. */
     public long bytes() {
-        return nodes.bytes() + valueBytes + (long) PART_BYTES * parts.size();
+        return nodes.bytes() + valueBytes + (long) PART_BYTES * (parts.size() + absentees.size());
     }
 
     /** Forgets all paths. */
@@ -77,6 +78,7 @@ public final class Tree {
         grown.clear();
         assumedChunks.clear();
         numbers.clear();
+        absentees.clear();
         values.clear();
         valueBytes = 0;
         root.misses = 0;
@@ -111,6 +113,11 @@ public final class Tree {
             parts.put(key, part);
         }
         return part;
+    }
+
+    Absentee absentee(Field field, Value value) {
+        Value stored = new StoredValue(value).value();
+        return absentees.computeIfAbsent(List.of(field, stored), key -> new Absentee(field, stored));
     }
 
     void noteMiss(Part part) {
