@@ -1,7 +1,9 @@
 package dev.synod.engine.compile;
 
+import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.Order;
+import dev.synod.engine.value.OrderedSearch;
 import dev.synod.engine.value.Release;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Sets;
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** Evaluates CHOOSE: the first candidate in TLC's {@link Order}. */
 @NullMarked
 final class Choosing {
+    /** Sorting a larger set may cost more than testing all of its elements. */
+    private static final int LARGEST_SORTED = 16;
+
     private Choosing() {
     }
 
@@ -30,8 +35,7 @@ final class Choosing {
             return body.test(f);
         };
         try {
-            Value chosen = Sets.isAscending(set) && (!f.watch.isThorough() || Sets.staysLazy(set)) ? first(set, holds)
-                    : least(f, set, holds, at, release);
+            Value chosen = stopsAtFirst(f.watch, set) ? first(set, holds) : least(f, set, holds, at, release);
             if (chosen == null) {
                 throw new EvalException.Undefined("no element of " + ValueText.brief(set) + " satisfies the condition of CHOOSE");
             }
@@ -41,9 +45,15 @@ final class Choosing {
         }
     }
 
+    /** Returns whether the order is cheap and certain, and nobody needs to know of a second candidate. */
+    private static boolean stopsAtFirst(Watch watch, SetValue set) {
+        return watch.mayRemember() && set instanceof ArraySet few && few.size() <= LARGEST_SORTED ? Order.isCertain(few)
+                : Sets.isAscending(set) && (!watch.isThorough() || Sets.staysLazy(set));
+    }
+
     private static @Nullable Value first(SetValue set, Predicate<Value> holds) {
         Value[] last = new Value[1];
-        return set.anyMatch(element -> {
+        return OrderedSearch.anyMatch(set, element -> {
             last[0] = element;
             return holds.test(element);
         }) ? last[0] : null;

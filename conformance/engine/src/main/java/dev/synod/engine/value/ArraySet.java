@@ -26,6 +26,9 @@ public final class ArraySet extends SetValue {
     /** The elements in TLC's order, and what the comparisons have met. */
     @SuppressWarnings("ArrayRecordComponent")
     record Sorted(Value[] elements, boolean guessed, boolean comparedDomains) {
+        boolean isCertain() {
+            return !guessed && !comparedDomains;
+        }
     }
 
     ArraySet(Value[] byHash) {
@@ -172,6 +175,11 @@ public final class ArraySet extends SetValue {
         // If all elements have one shape, the rest need not be scanned for it.
         if (known != null && known.length == 1 && !rest.isEmpty()) {
             rest.samples = known;
+        }
+        Sorted order = sorted;
+        // A recursion over a set usually removes the element that CHOOSE gives.
+        if (order != null && order.isCertain() && order.elements()[0].equals(value)) {
+            rest.sorted = new Sorted(removed(order.elements(), 0), false, false);
         }
         return rest;
     }

@@ -40,6 +40,11 @@ public final class Order implements Comparator<Value> {
         return set.size() < 2 ? set.elements : remembered(set).elements();
     }
 
+    /** Returns whether that order is the same in all runs and releases of TLC. */
+    public static boolean isCertain(ArraySet set) {
+        return set.size() < 2 || remembered(set).isCertain();
+    }
+
     private static ArraySet.Sorted remembered(ArraySet set) {
         ArraySet.Sorted known = set.sorted;
         if (known == null) {
@@ -115,7 +120,7 @@ public final class Order implements Comparator<Value> {
                     : compare(a.domain(), b.domain());
         }
         ArraySet.Sorted keys = remembered(a.keys());
-        if (!keys.guessed() && !keys.comparedDomains()) {
+        if (keys.isCertain()) {
             int result = 0;
             for (int i = 0; result == 0 && i < keys.elements().length; i++) {
                 result = compare(a.apply(keys.elements()[i]), b.apply(keys.elements()[i]));
