@@ -46,17 +46,17 @@ public final class TlaSource {
                 } else if (character == '"' || character == '\n') {
                     string = false;
                 }
-            } else if (text.startsWith("(*", at)) {
+            } else if (character == '(' && text.startsWith("(*", at)) {
                 depth++;
                 plain.append("  ");
                 at++;
-            } else if (depth > 0 && text.startsWith("*)", at)) {
+            } else if (depth > 0 && character == '*' && text.startsWith("*)", at)) {
                 depth--;
                 plain.append("  ");
                 at++;
             } else if (depth > 0) {
                 plain.append(character == '\n' ? '\n' : ' ');
-            } else if (text.startsWith("\\*", at)) {
+            } else if (character == '\\' && text.startsWith("\\*", at)) {
                 while (at < text.length() && text.charAt(at) != '\n') {
                     plain.append(' ');
                     at++;

@@ -396,12 +396,11 @@ public final class Checker {
             return CheckedModel.refused(model, ModelVerdict.SKIPPED, List.of(
                     Finding.of(FindingKind.LEFT_OUT, ReportTexts.MEANT_TO_FAIL + settings.options().failingLeftOut().orElseThrow())));
         }
-        List<Finding> warnings = new ArrayList<>(
-                mutants ? List.of() : Review.translations(optioned.given(), settings.library(), settings.tools()));
+        Review review = new Review(model, analysis, settings.library());
+        List<Finding> warnings = new ArrayList<>(mutants ? List.of() : review.translations(optioned.given(), settings.tools()));
         if (warnings.stream().anyMatch(Finding::refuses)) {
             return CheckedModel.refused(model, ModelVerdict.UNDECIDED, warnings.stream().filter(Finding::refuses).toList());
         }
-        Review review = new Review(model, analysis, settings.library());
         if (!mutants && !review.refusal().isEmpty()) {
             return CheckedModel.refused(model, ModelVerdict.UNUSABLE, review.refusal());
         }

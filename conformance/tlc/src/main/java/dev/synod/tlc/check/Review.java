@@ -14,12 +14,14 @@ import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -69,14 +71,15 @@ final class Review {
         return failure == null ? "" : String.valueOf(failure.getMessage()).strip().replaceAll("\\s+", " ");
     }
 
-    /** Checks the PlusCal translations of a model, with the translator of the tools that will check it. That needs no analysis. */
-    static List<Finding> translations(Model model, List<Path> library, TlaTools tools) throws IOException {
-        boolean fairness = !ConfigFile.parse(model.config().text()).properties().isEmpty();
-        List<Finding> found = new ArrayList<>();
-        for (Map.Entry<Path, String> module : ModuleScan.texts(model.module(), library).entrySet()) {
-            found.addAll(PlusCalTranslation.check(module.getKey(), module.getValue(), fairness, tools.classPath().toUri().toURL()));
-        }
-        return found;
+    /** Checks the PlusCal translations of a model, with the translator of the tools that will check it, and analyzes it meanwhile. */
+    List<Finding> translations(Model given, TlaTools tools) throws IOException {
+        boolean fairness = !ConfigFile.parse(given.config().text()).properties().isEmpty();
+        Map<Path, String> modules = ModuleScan.texts(given.module(), library);
+        URL translator = tools.classPath().toUri().toURL();
+        CompletableFuture<List<Finding>> found = CompletableFuture.supplyAsync(() -> modules.entrySet().stream()
+                .flatMap(module -> PlusCalTranslation.check(module.getKey(), module.getValue(), fairness, translator).stream()).toList());
+        facts();
+        return found.join();
     }
 
     private List<Finding> findings() {

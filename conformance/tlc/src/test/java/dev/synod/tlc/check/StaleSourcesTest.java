@@ -2,6 +2,7 @@ package dev.synod.tlc.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.spec.analysis.ModelAnalysis;
 import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.manifest.Model;
@@ -64,8 +65,8 @@ class StaleSourcesTest {
     private List<Finding> findings(String module, String config) throws IOException {
         write("P.tla", module);
         write("MC.cfg", config);
-        return Review.translations(SmallModels.model(write("MC.tla", "---- MODULE MC ----\nEXTENDS P\n====\n"), Optional.empty()),
-                List.of(), TlaTools.bundled());
+        Model model = SmallModels.model(write("MC.tla", "---- MODULE MC ----\nEXTENDS P\n====\n"), Optional.empty());
+        return new Review(model, ModelAnalysis.load(), List.of()).translations(model, TlaTools.bundled());
     }
 
     @ParameterizedTest
