@@ -101,7 +101,7 @@ class PassedOverErrorsTest {
     void enabledPassesOnlyIfAStepComesBeforeTheError() throws Exception {
         String formula = "ENABLED \\E e \\in {<<k>> : k \\in 1..9} : x' = <<x>>[IF e[1] %s 1 THEN 1 ELSE 0]";
         assertThat(check("INVARIANT", formula.formatted("="), 1).result()).isInstanceOf(CheckResult.Success.class);
-        assertThatThrownBy(() -> check("INVARIANT", formula.formatted("#"), 1)).isInstanceOf(EngineRunner.Declined.class);
+        assertThat(check("INVARIANT", formula.formatted("#"), 1).result()).isInstanceOf(CheckResult.SpecError.class);
     }
 
     @Test
