@@ -39,8 +39,8 @@ final class Warnings {
                 "EXCEPT has no effect, because " + ValueText.brief(key) + " is not in the domain" + PlusCalLabels.suffix(spec, at),
                 "Correct the field or index, or add the entry with @@")));
         met.undefined().forEach((at, error) -> all.add(Finding.of(FindingKind.UNDEFINED_ELEMENT, Place.of(at),
-                "the expression is undefined for an element (" + error + "). Another element decides, but TLC can fail here"
-                        + PlusCalLabels.suffix(spec, at), "Correct the set, or exclude that element with a condition")));
+                "the expression is undefined for an element or a disjunct (" + error + "). Another one decides, but TLC can fail here"
+                        + PlusCalLabels.suffix(spec, at), "Correct it, or exclude that case with IF")));
         all.sort(Comparator.comparing((Finding found) -> found.place().file()).thenComparingInt(found -> found.place().line())
                 .thenComparingInt(found -> found.place().column()));
         if (!model.liveness().isEmpty() && !(model.constraints().isEmpty() && model.actionConstraints().isEmpty())) {

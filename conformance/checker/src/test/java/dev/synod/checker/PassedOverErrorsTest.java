@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Errors at which TLC stops are reported, although the value of the formula does not depend on them. */
 class PassedOverErrorsTest {
@@ -49,6 +50,7 @@ class PassedOverErrorsTest {
             150 ; \\E i \\in 1..2, j \\in 1..3 : i # j /\\ <<x>>[IF x = N THEN j - i ELSE 1] = x
             150 ; \\E i, j \\in 1..2 : i # j /\\ <<x>>[IF x = N THEN j - i ELSE 1] = x
             150 ; \\E i \\in 1..2, j \\in 1..(y + 2) : i # j /\\ <<x>>[IF x = N THEN j - i ELSE 1] = x
+            1   ; \\E i \\in (1..2000) \\cup {x} : <<1>>[i] > 0
             1   ; 1 \\in {i \\in 0..2 : <<x, x>>[i] = x}
             150 ; 1 \\in {i \\in 0..2 : <<x, x>>[IF x + y = 2 * N THEN i ELSE 1] = x}
             150 ; x \\in {x} \\cup <<{y}>>[IF x + y = 2 * N THEN 0 ELSE 1]
@@ -95,6 +97,52 @@ class PassedOverErrorsTest {
         assertThat(check(keyword, formula.formatted(body.formatted(1)), 110).warnings()).extracting(Finding::kind)
                 .containsExactly(FindingKind.UNDEFINED_ELEMENT);
         assertThat(check(keyword, formula.formatted(body.formatted(2)), 110).warnings()).isEmpty();
+    }
+
+    /** TLC tries all alternatives of a conjunct that precedes an assignment, and only tests one that follows the last. */
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "\\E i \\in 1..2 : i = 1 \\/ Bad",
+        "\\E i \\in 1..2, j \\in {x} : i = 2 => Bad",
+        "x >= 0 \\/ Bad",
+        "\\A i \\in {x, y} : i >= 0 => (y >= 0 /\\ (i >= 0 \\/ Bad))",
+        "LET Either(p) == x >= 0 \\/ p IN IF x < 0 THEN FALSE ELSE CASE y >= 0 -> Either(Bad)",
+        "LET Same(p) == p IN Same(x >= 0 \\/ Bad)"})
+    void aGuardIsEvaluatedWholeOnlyBeforeTheLastAssignment(String guard) throws Exception {
+        for (int last : new int[] {1, 110}) {
+            assertThat(checkAction("(" + guard + ") /\\ Next", last).warnings()).extracting(Finding::kind)
+                    .containsOnly(FindingKind.UNDEFINED_ELEMENT);
+            assertPlainPass(checkAction("Next /\\ (" + guard + ")", last));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"x' >= 0 \\/ Bad", "\\E e \\in {<<k>> : k \\in 1..9} : x' >= 0 /\\ (e[1] > 1 => Bad)"})
+    void aPrimedConjunctAfterTheLastAssignmentEndsAtItsFirstSuccess(String conjunct) throws Exception {
+        assertPlainPass(checkAction("Next /\\ (" + conjunct + ")", 110));
+    }
+
+    @Test
+    void anEmptySetOfAnActionHidesNoUndefinedOne() throws Exception {
+        assertThat(checkAction("Next \\/ \\E i \\in {}, j \\in {Bad} : Up", 110).warnings()).extracting(Finding::kind)
+                .containsExactly(FindingKind.UNDEFINED_ELEMENT);
+    }
+
+    @Test
+    void anAssertionAfterTheDecidingElementOfAGuardFails() throws Exception {
+        assertThat(checkAction("(\\E i \\in 1..3 : Assert(i + x < 3, \"no\")) /\\ Next", 1).result())
+                .isInstanceOf(CheckResult.SafetyViolation.class);
+    }
+
+    /** Checks a next-state relation, in which {@code Bad} is undefined in one late state. */
+    private RunResult checkAction(String action, int last) throws Exception {
+        return check("CONSTANT Spec <-",
+                "x = 0 /\\ y = 0 /\\ [][LET Bad == <<TRUE>>[IF x = N - 1 /\\ y = N THEN 0 ELSE 1] IN " + action + "]_<<x, y>>", last);
+    }
+
+    private static void assertPlainPass(RunResult found) {
+        assertThat(found.result()).isInstanceOf(CheckResult.Success.class);
+        assertThat(found.warnings()).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.synod.engine.compile.Scope.Closure;
 import dev.synod.engine.compile.Scope.Mode;
 import dev.synod.engine.trace.Proxy;
 import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
@@ -30,24 +31,55 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class Actions {
     private final Unit unit;
+    private final Guards guards;
     private final Routines routines;
     private final Operators operators;
     private final Structures structures;
 
     Actions(Unit unit, Routines routines, Operators operators, Structures structures) {
         this.unit = unit;
+        this.guards = new Guards(unit);
         this.routines = routines;
         this.operators = operators;
         this.structures = structures;
     }
 
     Step step(Expr expr, Scope scope, Mode mode, Step then) {
-        Step step = scope.level(expr).atMost(mode.primed ? Level.CONSTANT : Level.STATE) ? null : assigning(expr, scope, mode, then);
+        Step step = isGuard(expr, scope, mode) ? null : assigning(expr, scope, mode, then);
         if (step == null) {
-            Step guard = guard(unit.term(expr, scope, mode), expr.position(), then);
+            Step guard = guard(guards.of(expr, scope, mode), expr.position(), then);
             return unit.probes == null ? guard : unit.probes.aroundStep(null, guard);
         }
         return unit.probes == null ? step : unit.probes.aroundStep(expr, step);
+    }
+
+    private static boolean isGuard(Expr expr, Scope scope, Mode mode) {
+        return scope.level(expr).atMost(mode.primed ? Level.CONSTANT : Level.STATE);
+    }
+
+    /** Once all variables have values, TLC only tests a conjunct. So a model check does not try its alternatives after one that holds. */
+    private Step laterConjunct(Expr expr, Scope scope, Mode mode, Step then) {
+        if (isGuard(expr, scope, mode) || !guards.branches(expr, scope, mode)) {
+            return step(expr, scope, mode, then);
+        }
+        int tested = unit.allocate(1);
+        int variables = unit.globals.variables();
+        Step step = step(expr, scope, mode, f -> BoolValue.truth(f.slots[tested]) || then.run(f));
+        return f -> {
+            boolean isTest = f.watch.isStrict() && f.hasAssigned(variables);
+            f.slots[tested] = BoolValue.of(isTest);
+            return isTest ? holds(step, f) && then.run(f) : step.run(f);
+        };
+    }
+
+    private static boolean holds(Step step, Frame f) {
+        boolean outer = f.testing;
+        f.testing = true;
+        try {
+            return f.between(f.now, f.next, f.filters, step);
+        } finally {
+            f.testing = outer;
+        }
     }
 
     private static Step guard(Term condition, Position at, Step then) {
@@ -132,10 +164,10 @@ final class Actions {
         return switch (op.operator()) {
             case AND -> {
                 Step rest = then;
-                for (int i = op.operands().size() - 1; i >= 0; i--) {
-                    rest = step(op.operand(i), scope, mode, rest);
+                for (int i = op.operands().size() - 1; i > 0; i--) {
+                    rest = laterConjunct(op.operand(i), scope, mode, rest);
                 }
-                yield rest;
+                yield op.operands().isEmpty() ? rest : step(op.operand(0), scope, mode, rest);
             }
             case OR -> either(op.operands().stream().map(operand -> step(operand, scope, mode, then)).toArray(Step[]::new));
             case IF, IMPLIES -> {

@@ -14,6 +14,7 @@ import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Position;
+import java.util.Arrays;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
@@ -37,21 +38,34 @@ final class Alternatives {
         Step asWritten = body.apply(patterns[last].scope());
         Step reversed = asWritten;
         for (int i = 0; i <= last; i++) {
-            asWritten = forSome(sets[last - i], patterns[last - i], bind.position(), ordered, asWritten);
+            asWritten = forSome(withLaterSets(sets, last - i, bind.position()), patterns[last - i], bind.position(), ordered, asWritten);
             reversed = forSome(sets[i], patterns[i], bind.position(), ordered, reversed);
         }
-        return ordered && last > 0 ? inEitherOrder(sets, reversed, asWritten) : asWritten;
+        return last > 0 ? inEitherOrder(sets, ordered, reversed, asWritten) : asWritten;
     }
 
-    private static Step inEitherOrder(Term[] sets, Step reversed, Step asWritten) {
-        return f -> (f.watch.isStrict() && Quantifier.areEnumerable(f, sets) ? reversed : asWritten).run(f);
+    /** Returns one of a quantifier's sets. Where it may be empty, a model check evaluates the later ones too, as TLC does. */
+    static Term withLaterSets(Term[] sets, int index, Position at) {
+        Term[] later = Arrays.copyOfRange(sets, index + 1, sets.length);
+        Term.Guard evaluation = f -> Quantifier.areEnumerable(f, later);
+        return later.length == 0 ? sets[index] : (TracedTerms.Lazy) f -> {
+            Value set = sets[index].peek(f);
+            if (f.watch.isStrict() && !(set instanceof SetValue plain && plain.bound() > 0)) {
+                Unneeded.evaluate(f, evaluation, at);
+            }
+            return set;
+        };
+    }
+
+    private static Step inEitherOrder(Term[] sets, boolean ordered, Step reversed, Step asWritten) {
+        return f -> ((ordered || f.testing) && f.watch.isStrict() && Quantifier.areEnumerable(f, sets) ? reversed : asWritten).run(f);
     }
 
     private static Step forSome(Term set, Pattern pattern, Position at, boolean ordered, Step body) {
         return f -> {
-            SetValue all = f.forks == null && !ordered ? enumerable(set, f, at) : null;
+            SetValue all = f.forks == null && !ordered && !f.testing ? enumerable(set, f, at) : null;
             if (!(all instanceof ArraySet array)) {
-                return any(all == null ? set : new Term.Fixed(all), f, at, ordered, element -> {
+                return any(all == null ? set : new Term.Fixed(all), f, at, ordered || f.testing, element -> {
                     pattern.bind(f, element);
                     return body.run(f);
                 });

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
@@ -45,7 +46,7 @@ final class Binders {
 
     Term term(Expr.Bind bind, Scope scope, Mode mode) {
         return switch (bind.binder()) {
-            case EXISTS, FOR_ALL -> quantifier(bind, scope, mode);
+            case EXISTS, FOR_ALL -> quantifier(bind, scope, mode, inside -> unit.term(bind.body(), inside, mode));
             case IMAGE -> {
                 BiConsumer<Frame, Consumer<Value>> images = images(bind, scope, mode);
                 yield f -> {
@@ -76,18 +77,18 @@ final class Binders {
     }
 
     /** TLC varies the first symbol fastest. The order decides only which undefined elements a model check reports. */
-    private Term quantifier(Expr.Bind bind, Scope scope, Mode mode) {
+    Term quantifier(Expr.Bind bind, Scope scope, Mode mode, Function<Scope, Term> inner) {
         if (bind.ranges().size() == 1 || unit.probes != null) {
-            return quantifier(bind, 0, scope, scope, mode);
+            return quantifier(bind, 0, scope, scope, mode, inner);
         }
         Term[] sets = unit.sets(bind, scope, mode);
         if (!unit.traced) {
             Pattern[] patterns = unit.patterns(bind, scope);
-            return Quantifier.nested(bind, sets, patterns, unit.term(bind.body(), patterns[patterns.length - 1].scope(), mode));
+            return Quantifier.nested(bind, sets, patterns, inner.apply(patterns[patterns.length - 1].scope()));
         }
         List<Expr.Range> ranges = new ArrayList<>(bind.ranges());
         Collections.reverse(ranges);
-        Term loops = quantifier(new Expr.Bind(bind.binder(), ranges, bind.body(), bind.position()), 0, scope, scope, mode);
+        Term loops = quantifier(new Expr.Bind(bind.binder(), ranges, bind.body(), bind.position()), 0, scope, scope, mode, inner);
         return (Term.Guard) f -> {
             try {
                 if (Quantifier.areEnumerable(f, sets)) {
@@ -100,16 +101,16 @@ final class Binders {
         };
     }
 
-    private Term quantifier(Expr.Bind bind, int index, Scope outside, Scope inside, Mode mode) {
+    private Term quantifier(Expr.Bind bind, int index, Scope outside, Scope inside, Mode mode, Function<Scope, Term> inner) {
         boolean wanted = bind.binder() == Binder.EXISTS;
         if (index == bind.ranges().size()) {
-            Term body = unit.term(bind.body(), inside, mode);
+            Term body = inner.apply(inside);
             return wanted && unit.probes != null ? Probes.keptIfTrue(body) : body;
         }
         Expr.Range range = bind.ranges().get(index);
         Term set = unit.set(range, bind.position(), outside, mode);
         Pattern pattern = unit.pattern(range.symbols(), range.tuple(), inside);
-        Term body = quantifier(bind, index + 1, outside, pattern.scope(), mode);
+        Term body = quantifier(bind, index + 1, outside, pattern.scope(), mode, inner);
         Quantifier loop = new Quantifier(pattern, body, wanted, bind.position());
         if (unit.traced) {
             Parameters parameters = parameters(new Expr.Bind(bind.binder(), bind.ranges().subList(index, bind.ranges().size()), bind.body(),
@@ -123,7 +124,7 @@ final class Binders {
         return loop.over(set);
     }
 
-    private static Predicate<Value> test(Frame f, Pattern pattern, Term body, boolean wanted) {
+    static Predicate<Value> test(Frame f, Pattern pattern, Term body, boolean wanted) {
         return element -> {
             f.watch.tick();
             pattern.bind(f, element);
@@ -132,7 +133,7 @@ final class Binders {
     }
 
     /** Describes a binder whose parts have just been compiled. */
-    private Parameters parameters(Expr.Bind bind, Scope scope, Mode mode) {
+    Parameters parameters(Expr.Bind bind, Scope scope, Mode mode) {
         return new Parameters(bind, scope, mode, unit.readsUntracedState(unit.reads, mode));
     }
 

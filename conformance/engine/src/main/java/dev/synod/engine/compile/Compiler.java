@@ -43,11 +43,17 @@ final class Compiler extends Unit {
     @Override
     Term term(Expr expr, Scope scope, Mode mode) {
         Term earlier = sharedTerms.reuse(expr, mode);
-        if (earlier != null) {
-            return earlier;
-        }
+        return earlier != null ? earlier : optimized(expr, scope, mode, true, () -> dispatch(expr, scope, mode));
+    }
+
+    @Override
+    Term variant(Expr expr, Scope scope, Mode mode, Supplier<Term> compilation) {
+        return optimized(expr, scope, mode, false, compilation);
+    }
+
+    private Term optimized(Expr expr, Scope scope, Mode mode, boolean mayShare, Supplier<Term> compilation) {
         int sizeBefore = size++;
-        Scope.Compiled compiled = measured(() -> dispatch(expr, scope, mode));
+        Scope.Compiled compiled = measured(compilation);
         Term term = compiled.term();
         if (probes != null) {
             return probes.around(expr, term);
@@ -66,7 +72,7 @@ final class Compiler extends Unit {
         if (traced && !readsUntracedState(compiled.reads(), mode)) {
             term = Subexpression.of(term, size - sizeBefore, namesVariables, expr, scope, mode);
         }
-        if (compiled.lowestSlot() == Integer.MAX_VALUE) {
+        if (mayShare && compiled.lowestSlot() == Integer.MAX_VALUE) {
             sharedTerms.offer(expr, mode, term, compiled.reads(), size - sizeBefore);
         }
         return term;

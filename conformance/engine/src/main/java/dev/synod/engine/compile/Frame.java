@@ -37,6 +37,8 @@ public final class Frame {
     @Nullable Return returns;
     /** Decides which alternatives of an action are evaluated; null for all. */
     @Nullable Forks forks;
+    /** Whether an action is only tested, so that its first success decides. */
+    boolean testing;
     /** Null unless the program is traced. */
     @Nullable Recorder recorder;
 
@@ -87,6 +89,16 @@ public final class Frame {
             }
         }
         return value;
+    }
+
+    /** Returns whether so many variables all have their next values. */
+    boolean hasAssigned(int variables) {
+        for (int i = 0; i < variables; i++) {
+            if (next[i] == null) {
+                return false;
+            }
+        }
+        return true;
     }
 
     boolean admits(int variable, Value value) {

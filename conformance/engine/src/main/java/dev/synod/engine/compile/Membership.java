@@ -38,14 +38,10 @@ final class Membership {
         return f -> {
             f.slots[slot] = element.eval(f);
             boolean isMember = member.test(f);
-            try {
-                return (!f.watch.isStrict() || defined.test(f)) && isMember;
-            } catch (EvalException e) {
-                if (Quantifier.recovered(null, e).isOfSpecification()) {
-                    f.watch.noteUndefined(set.position(), e);
-                }
-                return isMember;
+            if (f.watch.isStrict()) {
+                Unneeded.evaluate(f, defined, set.position());
             }
+            return isMember;
         };
     }
 
@@ -130,11 +126,7 @@ final class Membership {
         Term condition = evaluation(filter.body(), pattern.scope(), mode);
         Parameters parameters = new Parameters(filter, scope, mode, unit.readsUntracedState(unit.reads, mode));
         return f -> {
-            Predicate<Value> fails = element -> {
-                f.watch.tick();
-                pattern.bind(f, element);
-                return !condition.test(f);
-            };
+            Predicate<Value> fails = Binders.test(f, pattern, condition, false);
             Value all = Proxy.opened(base.peek(f));
             if (all instanceof SetProxy proxy) {
                 return !proxy.anyMatch(parameters.key(f), fails);
@@ -144,18 +136,7 @@ final class Membership {
         };
     }
 
-    /** Compiles a term that evaluates an expression and is true. It has a tree of its own, so the one around it does not branch. */
     private Term evaluation(Expr expr, Scope scope, Mode mode) {
-        Scope.Compiled compiled = unit.measured(() -> unit.term(expr, scope, mode));
-        Guard evaluated = f -> {
-            compiled.term().peek(f);
-            return true;
-        };
-        if (!unit.traced || unit.readsUntracedState(compiled.reads(), mode)) {
-            return evaluated;
-        }
-        Subexpression own = new Subexpression(evaluated, new Parameters(expr, scope, mode, false), compiled.reads() != 0);
-        own.alwaysFactor();
-        return own;
+        return Unneeded.of(unit, unit.measured(() -> unit.term(expr, scope, mode)), expr, scope, mode);
     }
 }

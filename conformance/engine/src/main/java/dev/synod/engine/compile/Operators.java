@@ -75,10 +75,13 @@ final class Operators {
     }
 
     private Term junction(Expr.Op op, Term[] terms) {
-        boolean decisive = op.is(Builtin.OR);
-        if (unit.probes != null && unit.probes.disjunctions().contains(op)) {
-            return Probes.everyAlternative(terms);
-        } else if (terms.length == 2) {
+        return unit.probes != null && unit.probes.disjunctions().contains(op) ? Probes.everyAlternative(terms)
+                : junction(op.is(Builtin.OR), terms);
+    }
+
+    /** Returns a disjunction if true decides, and else a conjunction. */
+    static Term junction(boolean decisive, Term[] terms) {
+        if (terms.length == 2) {
             Term a = terms[0];
             Term b = terms[1];
             return decisive ? (Guard) f -> a.test(f) || b.test(f) : (Guard) f -> a.test(f) && b.test(f);

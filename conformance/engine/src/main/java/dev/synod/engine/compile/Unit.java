@@ -66,6 +66,9 @@ abstract class Unit {
     /** Compiles an expression. */
     abstract Term term(Expr expr, Scope scope, Mode mode);
 
+    /** Compiles an expression in another way, whose values are remembered as usual. */
+    abstract Term variant(Expr expr, Scope scope, Mode mode, Supplier<Term> compilation);
+
     /** Compiles an action, followed by another step. */
     abstract Frame.Step step(Expr expr, Scope scope, Mode mode, Frame.Step then);
 

@@ -71,7 +71,8 @@ public final class SetProxy extends Proxy {
         return slotsOf(rest) != null ? rest.allMatch(this::contains) : rest.filter(this::contains).size() == rest.size();
     }
 
-    boolean isEmpty() {
+    /** Returns whether there is no element. */
+    public boolean isEmpty() {
         return added.isEmpty() && !members.any(slots);
     }
 

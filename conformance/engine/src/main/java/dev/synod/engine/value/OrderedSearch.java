@@ -1,5 +1,6 @@
 package dev.synod.engine.value;
 
+import java.util.Comparator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -14,8 +15,10 @@ public final class OrderedSearch {
     public static boolean anyMatch(SetValue set, Predicate<Value> test) {
         if (set instanceof Interval || !set.isEnumerable()) {
             return set.anyMatch(test);
-        } else if (set instanceof UnionSet union) {
-            return union.operands().stream().anyMatch(operand -> anyMatch(operand, test));
+        } else if (set instanceof UnionSet union
+                && (union.bound() > LazySet.REMEMBERED || union.operands().stream().anyMatch(OrderedSearch::isLazyInTlc))) {
+            return union.operands().stream().sorted(Comparator.comparing(OrderedSearch::isLazyInTlc))
+                    .anyMatch(operand -> anyMatch(operand, test));
         } else if (set instanceof FilteredSet some && !some.beginEnumeration()) {
             return anyMatch(some.base(), element -> some.passes(element) && test.test(element));
         } else if (set instanceof ProductSet product && !product.beginEnumeration()) {
@@ -30,6 +33,10 @@ public final class OrderedSearch {
             }
         }
         return false;
+    }
+
+    private static boolean isLazyInTlc(SetValue set) {
+        return set instanceof LazySet && !(set instanceof Interval);
     }
 
     /** Tries the functions whose values at so many of the first arguments are chosen. */

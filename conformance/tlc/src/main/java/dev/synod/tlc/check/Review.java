@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -79,7 +80,14 @@ final class Review {
         CompletableFuture<List<Finding>> found = CompletableFuture.supplyAsync(() -> modules.entrySet().stream()
                 .flatMap(module -> PlusCalTranslation.check(module.getKey(), module.getValue(), fairness, translator).stream()).toList());
         facts();
-        return found.join();
+        try {
+            return found.join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof RuntimeException cause) {
+                throw cause;
+            }
+            throw e;
+        }
     }
 
     private List<Finding> findings() {
