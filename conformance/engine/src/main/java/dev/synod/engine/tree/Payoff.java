@@ -13,6 +13,8 @@ final class Payoff {
     private static final int LEAST_MISSES = 24;
     /** A pause takes at most so many times as long as the period before it. */
     private static final int LONGEST_PAUSE = 24;
+    /** A tree goes on learning while its walks per miss grow by this factor. That can happen only a few times before it pays. */
+    private static final double PROGRESS = 1.25;
 
     /** How often the tree was needed. */
     long walks;
@@ -27,6 +29,7 @@ final class Payoff {
     private long slowestNanos;
     private long pausedMisses;
     private int pause;
+    private double mostWalksPerMiss = 1;
 
     Payoff(long periodNanos) {
         period = periodNanos;
@@ -63,8 +66,11 @@ final class Payoff {
         }
         double plainNanos = 1 + (double) (trialNanos - slowestNanos) / (TRIAL - 1);
         long served = walks - walksBefore - TRIAL;
+        double walksPerMiss = (double) served / misses;
+        boolean improves = walksPerMiss > PROGRESS * mostWalksPerMiss;
+        mostWalksPerMiss = Math.max(mostWalksPerMiss, walksPerMiss);
         // Tracing gets faster as it is compiled, so a tree that seldom misses is given some credit.
-        if (learningNanos > served * plainNanos * (served > 4 * misses ? 2 : 1)) {
+        if (!improves && learningNanos > served * plainNanos * (served > 4 * misses ? 2 : 1)) {
             pause = Math.min(LONGEST_PAUSE, served < misses + misses / 8 ? 4 * pause + 2 : 2 * pause + 1);
             pausedMisses = (long) (pause * Math.min(learningNanos / plainNanos * misses / served, 4.0 * misses));
         } else {
