@@ -117,9 +117,19 @@ class PassedOverErrorsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"x' >= 0 \\/ Bad", "\\E e \\in {<<k>> : k \\in 1..9} : x' >= 0 /\\ (e[1] > 1 => Bad)"})
+    @ValueSource(strings = {"x' >= 0 \\/ Bad", "(x >= 0 \\/ Bad)'", "[x' >= 0 \\/ Bad]_x",
+        "\\E e \\in {<<k>> : k \\in 1..9} : x' >= 0 /\\ (e[1] > 1 => Bad)"})
     void aPrimedConjunctAfterTheLastAssignmentEndsAtItsFirstSuccess(String conjunct) throws Exception {
         assertPlainPass(checkAction("Next /\\ (" + conjunct + ")", 110));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "y' = y /\\ (y = 0 \\/ 1 \\div y = 1)' /\\ x' = 1",
+        "y' = y /\\ \\A i \\in 1..2 : IF i = 1 THEN x' = 1 ELSE y' = 0 \\/ 1 \\div y' = 1",
+        "LET When(g) == g /\\ Next IN When(N = 1 \\/ 1 \\div (N - 1) = 1)"})
+    void otherDisjunctionsThatTlcOnlyTestsEndThereToo(String action) throws Exception {
+        assertPlainPass(checkAction(action, 1));
     }
 
     @Test

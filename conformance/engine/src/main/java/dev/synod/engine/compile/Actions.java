@@ -14,10 +14,14 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol.Declared;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -59,7 +63,8 @@ final class Actions {
 
     /** Once all variables have values, TLC only tests a conjunct. So a model check does not try its alternatives after one that holds. */
     private Step laterConjunct(Expr expr, Scope scope, Mode mode, Step then) {
-        if (isGuard(expr, scope, mode) || !guards.branches(expr, scope, mode)) {
+        boolean assigns = expr.is(Builtin.EQUAL) || expr.is(Builtin.IN) || expr.is(Builtin.UNCHANGED);
+        if (assigns || unit.probes != null || mode.isEnabling() || isGuard(expr, scope, mode)) {
             return step(expr, scope, mode, then);
         }
         int tested = unit.allocate(1);
@@ -70,6 +75,24 @@ final class Actions {
             f.slots[tested] = BoolValue.of(isTest);
             return isTest ? holds(step, f) && then.run(f) : step.run(f);
         };
+    }
+
+    /** TLC only tests a primed predicate. So does a model check, unless the predicate may have to assign a variable. */
+    private Step primed(Expr predicate, Scope scope, Mode mode, Step then) {
+        Step assigning = step(predicate, scope, mode, then);
+        if (unit.probes != null || !mode.substituted.isEmpty()
+                || !Exprs.free(predicate).stream().allMatch(symbol -> scope.lookup(symbol) instanceof Scope.InSlot)) {
+            return assigning;
+        }
+        BitSet read = new BitSet();
+        Exprs.reach(predicate, new HashSet<>(), part -> {
+            if (part instanceof Expr.Call name && name.symbol() instanceof Declared variable && variable.isVariable()) {
+                read.set(unit.globals.index(variable));
+            }
+        });
+        int[] variables = read.get(0, unit.globals.variables()).stream().toArray();
+        Step test = guard(unit.term(predicate, scope, mode), predicate.position(), then);
+        return f -> (f.watch.isStrict() && Arrays.stream(variables).allMatch(i -> f.next[i] != null) ? test : assigning).run(f);
     }
 
     private static boolean holds(Step step, Frame f) {
@@ -184,7 +207,7 @@ final class Actions {
                 yield step(op.operand(0), scope, mode, f -> !test(same, f, op.position()) && then.run(f));
             }
             case COMPOSITION -> composition(op, scope, mode, then);
-            case PRIME -> mode.primed ? null : step(op.operand(0), scope, mode.prime(), then);
+            case PRIME -> mode.primed ? null : primed(op.operand(0), scope, mode.prime(), then);
             default -> null;
         };
     }
@@ -209,7 +232,7 @@ final class Actions {
         Expr.Range range = bind.ranges().get(0);
         Term set = unit.set(range, bind.position(), scope, mode);
         Unit.Pattern pattern = unit.pattern(range.symbols(), range.tuple(), scope);
-        Step body = step(bind.ranges().size() == 1 ? bind.body()
+        Step body = laterConjunct(bind.ranges().size() == 1 ? bind.body()
                 : new Expr.Bind(bind.binder(), bind.ranges().subList(1, bind.ranges().size()), bind.body(), bind.position()),
                 pattern.scope(), mode, Frame::resume);
         int end = unit.slots;

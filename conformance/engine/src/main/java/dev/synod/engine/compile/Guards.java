@@ -51,14 +51,16 @@ final class Guards {
     }
 
     /** Returns whether TLC may find alternatives in an expression, and would try them all. */
-    boolean branches(Expr expr, Scope scope, Mode mode) {
+    private boolean branches(Expr expr, Scope scope, Mode mode) {
         return unit.probes == null && !mode.isEnabling() && unit.size < Names.LARGEST_EXPANDED && hasBranch(expr, scope, new HashSet<>());
     }
 
     private boolean hasBranch(Expr expr, Scope scope, Set<Object> seen) {
         if (expr instanceof Expr.Call call) {
             if (scope.lookup(call.symbol()) instanceof ByName name) {
-                return seen.add(name) && hasBranch(name.expr, name.scope, seen);
+                // TLC may have computed a constant argument in advance.
+                boolean isComputed = !(call.symbol() instanceof Definition) && scope.level(call) == Level.CONSTANT;
+                return !isComputed && seen.add(name) && hasBranch(name.expr, name.scope, seen);
             }
             Closure callee = expanded(call, scope);
             return callee != null && (seen.add(call.symbol()) && hasBranch(callee.body, callee.scope, seen)
