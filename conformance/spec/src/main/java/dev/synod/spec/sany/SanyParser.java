@@ -24,7 +24,6 @@ import tla2sany.drivers.FrontEndException;
 import tla2sany.drivers.SANY;
 import tla2sany.modanalyzer.SpecObj;
 import tla2sany.parser.TLAplusParser;
-import tla2sany.semantic.AbortException;
 import tla2sany.semantic.Errors;
 import tla2sany.semantic.ModuleNode;
 import util.FilenameToStream;
@@ -149,13 +148,7 @@ public final class SanyParser {
     }
 
     private static Parsed parse(String name, FilenameToStream files, Stages stages, PrintStream sink, ByteArrayOutputStream printed) {
-        SpecObj spec = new SpecObj(name, files) {
-            /** Skips the checksums of PlusCal, which take a translation and only print a warning. Synod has a check of its own. */
-            @Override
-            public boolean loadSpec(String root, Errors found, boolean validate) throws AbortException {
-                return super.loadSpec(root, found, false);
-            }
-        };
+        SpecObj spec = new SpecObj(name, files);
         String errors;
         try {
             stages.run(spec, sink);
