@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.ModelRun;
+import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.engine.RunResult;
 import dev.synod.tlc.result.CheckResult;
@@ -84,7 +85,7 @@ class PassedOverErrorsTest {
         String formula = "\\E e \\in %s : IF e = (%s) THEN 1 \\div (2 * N - x - y) < 0 ELSE e = (%s)";
         assertThat(check("INVARIANT", formula.formatted(set, first, second), 110).warnings()).extracting(Finding::kind)
                 .containsExactly(FindingKind.UNDEFINED_ELEMENT);
-        assertThat(check("INVARIANT", formula.formatted(set, second, first), 110).warnings()).isEmpty();
+        assertPlainPass(check("INVARIANT", formula.formatted(set, second, first), 110));
     }
 
     @ParameterizedTest
@@ -96,7 +97,7 @@ class PassedOverErrorsTest {
         String body = "{<<k>> : k \\in 1..9} : x = N /\\ <<TRUE>>[IF e[1] = %d /\\ y = N THEN 0 ELSE 1]";
         assertThat(check(keyword, formula.formatted(body.formatted(1)), 110).warnings()).extracting(Finding::kind)
                 .containsExactly(FindingKind.UNDEFINED_ELEMENT);
-        assertThat(check(keyword, formula.formatted(body.formatted(2)), 110).warnings()).isEmpty();
+        assertPlainPass(check(keyword, formula.formatted(body.formatted(2)), 110));
     }
 
     /** TLC tries all alternatives of a conjunct that precedes an assignment, and only tests one that follows the last. */
@@ -120,7 +121,9 @@ class PassedOverErrorsTest {
     @ValueSource(strings = {"x' >= 0 \\/ Bad", "(x >= 0 \\/ Bad)'", "[x' >= 0 \\/ Bad]_x",
         "\\E e \\in {<<k>> : k \\in 1..9} : x' >= 0 /\\ (e[1] > 1 => Bad)"})
     void aPrimedConjunctAfterTheLastAssignmentEndsAtItsFirstSuccess(String conjunct) throws Exception {
-        assertPlainPass(checkAction("Next /\\ (" + conjunct + ")", 110));
+        RunResult found = checkAction("Next /\\ (" + conjunct + ")", 110);
+        assertPlainPass(found);
+        assertThat(Outcome.of(found.result(), 1).distinct()).isEqualTo(111 * 111);
     }
 
     @ParameterizedTest
@@ -164,7 +167,7 @@ class PassedOverErrorsTest {
 
     @Test
     void aFilterThatTlcKeepsLazyIsTestedOnlyForTheElement() throws Exception {
-        assertThat(check("INVARIANT", "{1} \\in {s \\in SUBSET {1, 2} : (CHOOSE k \\in s : TRUE) > -x}", 1).warnings()).isEmpty();
+        assertPlainPass(check("INVARIANT", "{1} \\in {s \\in SUBSET {1, 2} : (CHOOSE k \\in s : TRUE) > -x}", 1));
     }
 
     @Test
