@@ -49,6 +49,8 @@ import org.jspecify.annotations.NullMarked;
 public final class EngineChecker implements EngineRunner {
     private static final int MIB_BITS = 20;
 
+    private final boolean confined;
+
     private record Listener(ProgressListener progress, LongConsumer initial) implements SearchOptions.Listener {
         @Override
         public void accept(SearchResult.Counts counts) {
@@ -63,6 +65,16 @@ public final class EngineChecker implements EngineRunner {
 
     /** Creates the service. */
     public EngineChecker() {
+        this(false);
+    }
+
+    private EngineChecker(boolean confined) {
+        this.confined = confined;
+    }
+
+    @Override
+    public EngineRunner confined() {
+        return new EngineChecker(true);
     }
 
     @Override
@@ -124,7 +136,7 @@ public final class EngineChecker implements EngineRunner {
         }
     }
 
-    private static RunResult check(ModelRun run, Path log, Listener progress) throws Declined, IOException, InterruptedException {
+    private RunResult check(ModelRun run, Path log, Listener progress) throws Declined, IOException, InterruptedException {
         long start = System.nanoTime();
         String text = SourceText.read(run.config());
         Support.require(run, text);
@@ -134,6 +146,10 @@ public final class EngineChecker implements EngineRunner {
         Model model;
         try {
             model = ModelLoader.load(source, configuration);
+            Optional<String> impure = confined ? Support.impureOperator(model, configuration) : Optional.empty();
+            if (impure.isPresent()) {
+                throw new Declined("the model uses " + impure.get() + ", which is not run here");
+            }
             Support.require(run, source, model, configuration);
         } catch (Declined | RuntimeException e) {
             Optional<RunResult> invalid = InputErrors.of(run, source, configuration, log);
@@ -159,9 +175,9 @@ public final class EngineChecker implements EngineRunner {
         }
         Optional<String> doubt = mayBeMissed ? Optional.of(found.reason()) : objection(run, configuration, model, found);
         Results results = new Results(model, configuration, found);
-        doubt.ifPresent(results::doubt);
+        doubt.ifPresent(why -> results.doubt((confined ? "TLC was not run" : "TLC did not find this failure") + ", and " + why));
         RunResult result = results.of(run, Duration.ofNanos(System.nanoTime() - start), log);
-        if (doubt.isPresent()) {
+        if (doubt.isPresent() && !confined) {
             throw new Declined(doubt.get(), result);
         }
         OutputFile.writeString(log, log(run, model, found));
@@ -173,7 +189,7 @@ public final class EngineChecker implements EngineRunner {
      *
      * @throws Declined for an unconfirmed error, if TLC's verdict on the model can replace it
      */
-    private static Optional<String> objection(ModelRun run, Configuration configuration, Model model, SearchResult found)
+    private Optional<String> objection(ModelRun run, Configuration configuration, Model model, SearchResult found)
             throws Declined, IOException, InterruptedException {
         boolean isError = found.failure() != null && found.failure().isOfSpecification();
         if (found.behaviour().isEmpty() && !isError) {
@@ -193,6 +209,9 @@ public final class EngineChecker implements EngineRunner {
             } catch (RuntimeException e) {
                 return Optional.of("the reference evaluator failed on the engine's counterexample: " + Evaluation.message(e));
             }
+        }
+        if (confined) {
+            return Optional.of(doubt);
         }
         TlcConfirmation.Answer answer = new TlcConfirmation(model, found).ask(run, SourceText.read(run.config()));
         if (answer == TlcConfirmation.Answer.SAME_FAILURE) {

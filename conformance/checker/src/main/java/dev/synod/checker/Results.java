@@ -70,7 +70,7 @@ final class Results {
 
     /** Marks the result as one that does not decide the model. It is shown only if TLC has no failure to report. */
     void doubt(String why) {
-        warnings.add(Finding.of(FindingKind.UNCONFIRMED_RESULT, "the result is not confirmed: TLC did not find this failure, and " + why));
+        warnings.add(Finding.of(FindingKind.UNCONFIRMED_RESULT, "the result is not confirmed: " + why));
     }
 
     RunResult of(ModelRun run, Duration duration, Path log) {

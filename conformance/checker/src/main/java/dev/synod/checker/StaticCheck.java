@@ -75,8 +75,8 @@ public final class StaticCheck {
         return Finding.each(FindingKind.IGNORED_FILE, source.libraries().passedOver(spec.sources().keySet(), standard, folders));
     }
 
-    /** Checks a configuration against its module, and looks for ignored files in some folders. */
-    public static List<Finding> configuration(Path module, Path config, List<Path> folders) throws IOException {
+    /** Checks a configuration against its module, given the folders with further modules. */
+    public static List<Finding> configuration(Path module, Path config, List<Path> library) throws IOException {
         String text = SourceText.read(config);
         Optional<Finding> malformed = ConfigParser.parse(text).problem().map(problem -> Finding.of(FindingKind.SYNTAX_ERROR,
                 place(config, problem.at()), "found " + problem.found() + ", expected " + problem.expected(), ""));
@@ -86,11 +86,11 @@ public final class StaticCheck {
             return List.of(Finding.of(FindingKind.LIMITED_CHECK, "only the syntax is checked, because no module was found for this file"));
         }
         try {
-            ModuleSource source = ModuleSource.of(module, List.of());
+            ModuleSource source = ModuleSource.of(module, library);
             ModelChecks checks = ModelLoader.check(source, LoadRequest.of(Tool.MODEL_CHECKING, Configuration.read(config)));
             ResolvedSpec spec = source.root().spec();
-            return Stream.of(checks.findings(), ModuleChecks.of(spec, module, List.of(), checks.formulas().hasLiveness()),
-                    ignored(source, spec, folders)).flatMap(List::stream).distinct().toList();
+            return Stream.of(checks.findings(), ModuleChecks.of(spec, module, library, checks.formulas().hasLiveness()))
+                    .flatMap(List::stream).distinct().toList();
         } catch (RefusedException | ResolutionException | UnusableInputException | EvalException e) {
             return errors(e, Finding.of(FindingKind.SEMANTIC_ERROR, Place.of(config.toString()), Evaluation.message(e).strip(), ""));
         }

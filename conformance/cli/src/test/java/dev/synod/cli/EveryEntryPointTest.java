@@ -127,6 +127,7 @@ class EveryEntryPointTest {
             new Column("step", EveryEntryPointTest::step).without(NO_PROPERTY, "initial-property", "tautology"),
             new Column("lsp", EveryEntryPointTest::lsp).without("a checker honours everything", "not-honoured")
                     .warning("a success holds of more behaviours; a violation is undecided", "ignored-conjunct")
+                    .without("TLC would run the class, so the model is refused", "ignored-file")
                     .without("opening a file runs no Java override", "override"),
             new Column("explore", () -> withAlgorithm(
                     command("explore chang-roberts --nodes 2 --option identities=1,2 --no-tlc --specs " + SPECS).run())).ofAlgorithm(),
@@ -359,9 +360,9 @@ class EveryEntryPointTest {
         Path module = Path.of(MODULE).toAbsolutePath();
         try (TestEditor editor = new TestEditor(Duration.ofSeconds(30), Path.of(LIBRARY))) {
             editor.type(module, Files.readString(module));
-            editor.diagnostics(module, "passes|result unknown|\"severity\":1");
+            editor.diagnostics(module, ": ok|result unknown|\"severity\":1");
             Map<Boolean, List<JsonNode>> byPass = editor.all().stream()
-                    .collect(Collectors.partitioningBy(found -> found.get("message").asText().startsWith("Gate.cfg passes")));
+                    .collect(Collectors.partitioningBy(found -> found.get("message").asText().startsWith("gate/Gate: ok")));
             return new Said(!byPass.get(true).isEmpty(), byPass.get(false).stream()
                     .map(found -> found.get("message") + " [" + found.get("code").asText() + "]").collect(Collectors.joining("\n")));
         }

@@ -1,11 +1,11 @@
 package dev.synod.cli.lsp;
 
-import dev.synod.checker.BriefCheck;
 import dev.synod.checker.StaticCheck;
 import dev.synod.prove.modules.ProofFiles;
 import dev.synod.prove.reports.LiveProof;
 import dev.synod.prove.search.Search;
 import dev.synod.spec.editing.Snapshot;
+import dev.synod.spec.editing.Sources;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.sany.ProofReader;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
-/** Runs jobs: parsing at once, and after a pause the model and the proofs. Each of the three has a thread. */
+/** Runs jobs: parsing at once, and after a pause the models and the proofs. Each of the three has a thread. */
 @NullMarked
 final class Checks implements AutoCloseable {
     private static final long STACK = 256L << 20;
@@ -28,6 +28,10 @@ final class Checks implements AutoCloseable {
     private final ScheduledExecutorService prover = thread("prover");
     private final Settings settings;
     private final Runnable changed;
+
+    private interface Task {
+        void run() throws IOException, InterruptedException;
+    }
 
     private interface Stage {
         void run(Snapshot copies) throws IOException, InterruptedException;
@@ -52,26 +56,20 @@ final class Checks implements AutoCloseable {
         return executor;
     }
 
-    /** Starts a job, given the line to prove first. */
-    void start(Job job, LiveProof proof, int line) {
-        Inputs inputs = job.inputs;
+    /** Starts a job, given sources of its own and the line to prove first. */
+    void start(Job job, Sources sources, LiveProof proof, int line) {
         // The parser is never interrupted, because it has static state.
         parser.execute(() -> run(job, copies -> {
-            if (inputs.module().equals(inputs.document()) && !parse(job, copies, proof, line)) {
-                return;
-            }
-            Inputs.Pair model = inputs.model().orElse(null);
-            if (model != null && !job.isCancelled() && add(job, copies,
-                            StaticCheck.configuration(copies.copy(model.module()), copies.copy(model.config()), inputs.folders()))
-                    && inputs.texts().containsKey(model.module()) && !settings.modelTime().isZero()) {
-                job.schedule(searcher, settings.pause(), () -> run(job, own -> search(job, own, model)));
+            if (!Inputs.isModule(job.inputs.document()) || parse(job, copies, proof, line)) {
+                job.schedule(searcher, settings.pause(),
+                        () -> attempt(job, () -> ModelChecks.run(job, sources, settings.modelTime(), changed)));
             }
         }));
     }
 
     /** Checks a module's text, and returns whether it has no error. Then its proofs are checked next. */
     private boolean parse(Job job, Snapshot copies, LiveProof proof, int line) throws IOException {
-        Path module = copies.copy(job.inputs.module());
+        Path module = copies.copy(job.inputs.document());
         boolean hasProofs = ProofFiles.provesOwnTheorems(module, job.inputs.folders());
         StaticCheck.Result parsed = StaticCheck.module(module, hasProofs, job.inputs.folders());
         if (!add(job, copies, parsed.findings())) {
@@ -86,20 +84,10 @@ final class Checks implements AutoCloseable {
     }
 
     private void prove(Job job, Snapshot copies, LiveProof proof, ProofReader.Read read, int line) throws InterruptedException {
-        add(job, copies, proof.check(copies.copy(job.inputs.module()), read, line, steps -> {
+        add(job, copies, proof.check(copies.copy(job.inputs.document()), read, line, steps -> {
             job.proofs = steps;
             changed.run();
         }));
-    }
-
-    private void search(Job job, Snapshot copies, Inputs.Pair model) throws InterruptedException {
-        BriefCheck.Result found = job.inputs.overridden()
-                ? BriefCheck.undecided(model.config(), "the library has Java overrides, which are not run while editing", List.of())
-                : BriefCheck.of(copies.copy(model.module()), copies.copy(model.config()), settings.modelTime(),
-                        model.config().resolveSibling(""));
-        job.model = new BriefCheck.Result(copies.restored(found.verdict(), job.inputs.document()), restored(job, copies, found.steps()),
-                restored(job, copies, found.warnings()), found.counterexample());
-        changed.run();
     }
 
     private static List<Finding> restored(Job job, Snapshot copies, List<Finding> findings) {
@@ -115,11 +103,19 @@ final class Checks implements AutoCloseable {
     }
 
     private void run(Job job, Stage stage) {
+        attempt(job, () -> {
+            try (Snapshot copies = new Snapshot(job.inputs.texts())) {
+                stage.run(copies);
+            }
+        });
+    }
+
+    private void attempt(Job job, Task task) {
         if (job.isCancelled()) {
             return;
         }
-        try (Snapshot copies = new Snapshot(job.inputs.texts())) {
-            stage.run(copies);
+        try {
+            task.run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException | Error e) {

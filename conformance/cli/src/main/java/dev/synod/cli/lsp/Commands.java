@@ -24,7 +24,6 @@ import org.eclipse.lsp4j.MessageType;
 import org.eclipse.lsp4j.Position;
 import org.eclipse.lsp4j.Range;
 import org.eclipse.lsp4j.ShowDocumentParams;
-import org.eclipse.lsp4j.TextDocumentIdentifier;
 import org.eclipse.lsp4j.TextEdit;
 import org.eclipse.lsp4j.WorkspaceEdit;
 import org.jspecify.annotations.NullMarked;
@@ -39,6 +38,7 @@ final class Commands implements AutoCloseable {
     private static final String MARKERS = "tlaplus.tlaps.proofStepMarkers.fetch.lsp";
     private static final String CURSOR = "tlaplus.tlaps.currentProofStep.set.lsp";
     static final List<String> NAMES = List.of(STEP, PATHS, CHECK, MARKERS, CURSOR);
+    private static final String MODEL = "model";
     private static final Gson GSON = new Gson();
 
     private final CounterexamplePage page = new CounterexamplePage();
@@ -59,10 +59,10 @@ final class Commands implements AutoCloseable {
         workspace.job(file).ifPresent(job -> IntStream.of(range.getStart().getLine(), range.getEnd().getLine()).boxed()
                 .flatMap(line -> ProofMessages.stepAt(job, line).stream()).distinct().flatMap(step -> step.obligations().stream())
                 .forEach(each -> each.fix().ifPresent(edit -> actions.add(fix(each, edit, uri, job.inputs.lines(file))))));
-        if (workspace.violated(file).isPresent()) {
-            CodeAction open = new CodeAction("Open the counterexample in synod step");
+        for (String model : workspace.counterexamples(file).keySet()) {
+            CodeAction open = new CodeAction("Open the counterexample of " + model + " in synod step");
             open.setKind(CodeActionKind.QuickFix);
-            open.setCommand(new Command(open.getTitle(), STEP, List.of(new TextDocumentIdentifier(uri))));
+            open.setCommand(new Command(open.getTitle(), STEP, List.of(Map.of("uri", uri, MODEL, model))));
             actions.add(open);
         }
         return actions;
@@ -86,13 +86,20 @@ final class Commands implements AutoCloseable {
             case MARKERS -> file(arguments).ifPresent(workspace::resendMarkers);
             case CURSOR -> file(arguments).ifPresent(file -> workspace.moveCursor(file, line(arguments)));
             case STEP -> {
-                Job job = file(arguments).flatMap(workspace::violated)
+                ModelResult.Counterexample failure = counterexample(arguments)
                         .orElseThrow(() -> new IllegalArgumentException("no counterexample is known for the present text"));
-                return CompletableFuture.supplyAsync(() -> show(page.open(job).toString()), loader);
+                return CompletableFuture.supplyAsync(() -> show(page.open(failure).toString()), loader);
             }
             default -> throw new IllegalArgumentException("unknown command " + command + "; expected one of " + NAMES);
         }
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** Returns the counterexample of the named model, or else the document's first. */
+    private Optional<ModelResult.Counterexample> counterexample(List<Object> arguments) {
+        Map<String, ModelResult.Counterexample> known = file(arguments).map(workspace::counterexamples).orElse(Map.of());
+        return arguments.get(0) instanceof JsonObject named && named.has(MODEL)
+                ? Optional.ofNullable(known.get(named.get(MODEL).getAsString())) : known.values().stream().findFirst();
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The message has the address if no browser opens.

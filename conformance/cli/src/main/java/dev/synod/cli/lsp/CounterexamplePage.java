@@ -15,7 +15,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,17 +24,16 @@ final class CounterexamplePage implements AutoCloseable {
     private @Nullable Snapshot copies;
     private @Nullable StepServer server;
 
-    /** Replaces the page by that of a job with a counterexample, and returns its address. */
-    synchronized URI open(Job job) {
+    /** Replaces the page by that of a counterexample, and returns its address. */
+    synchronized URI open(ModelResult.Counterexample failure) {
         close();
         try {
-            Snapshot own = new Snapshot(job.inputs.texts());
+            Snapshot own = new Snapshot(failure.modules());
             copies = own;
-            Path module = own.copy(job.inputs.model().orElseThrow().module());
-            Path config = own.copy(job.inputs.model().orElseThrow().config());
-            byte[] trace = Objects.requireNonNull(job.model).counterexample()
-                    .flatMap(failure -> CounterexampleFile.trace(Model.of(module, config, Expectation.success()), failure))
-                    .orElseThrow(() -> new IllegalArgumentException("the counterexample has a value that a trace cannot hold"));
+            Path module = own.copy(failure.report().model().module());
+            Path config = OutputFile.writeString(module.resolveSibling(failure.report().model().config().fileName()), failure.config());
+            byte[] trace = CounterexampleFile.trace(failure.report().of(Model.of(module, config, Expectation.success())))
+                    .orElseThrow(() -> new IllegalArgumentException("the counterexample cannot be written as a trace"));
             Path file = OutputFile.write(module.resolveSibling("counterexample.ndjson"), trace);
             server = new StepServer(new Session(new StepTarget.Trace("counterexample", file, null, new StepTarget.Options(module, config,
                     null, new SpecFolders(List.of(module.resolveSibling(""))), List.of(), List.of(), null, Map.of(), null))), 0);

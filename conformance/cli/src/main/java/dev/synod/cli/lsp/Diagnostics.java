@@ -1,6 +1,5 @@
 package dev.synod.cli.lsp;
 
-import dev.synod.checker.BriefCheck;
 import dev.synod.prove.reports.StepStatus.Obligation;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.Place;
@@ -34,33 +33,32 @@ final class Diagnostics {
 
     void add(Job job) {
         Inputs inputs = job.inputs;
-        job.findings.forEach(found -> add(inputs, found, List.of()));
-        BriefCheck.Result model = job.model;
-        if (model != null) {
-            add(inputs, model.verdict(), model.steps());
-            model.warnings().forEach(found -> add(inputs, found, List.of()));
+        job.findings.forEach(found -> add(job, found, List.of()));
+        for (ModelResult model : job.currentModels) {
+            add(job, model.verdict(), model.steps());
+            model.findings().forEach(found -> add(job, found, List.of()));
         }
         Lines lines = inputs.lines(inputs.document());
         job.steps().stream().flatMap(step -> step.obligations().stream()).flatMap(each -> of(each, lines).stream())
                 .forEach(each -> in(inputs.document()).add(each));
     }
 
-    private void add(Inputs inputs, Finding found, List<Finding> related) {
+    private void add(Job job, Finding found, List<Finding> related) {
         DiagnosticSeverity severity = switch (found.severity()) {
             case ERROR -> DiagnosticSeverity.Error;
             case WARNING -> DiagnosticSeverity.Warning;
             case NOTE -> DiagnosticSeverity.Information;
         };
         String remedy = found.remedy().isEmpty() ? "" : (found.message().contains("\n") ? "\n" : ". ") + found.remedy();
-        Diagnostic diagnostic = new Diagnostic(location(inputs, found).getRange(), found.message() + remedy, severity, "synod",
+        Diagnostic diagnostic = new Diagnostic(location(job, found).getRange(), found.message() + remedy, severity, "synod",
                 found.kind().id());
         diagnostic.setRelatedInformation(related.stream()
-                .map(each -> new DiagnosticRelatedInformation(location(inputs, each), each.message())).toList());
+                .map(each -> new DiagnosticRelatedInformation(location(job, each), each.message())).toList());
         Path file = Path.of(found.place().file());
         in(file).add(diagnostic);
-        if (found.refuses() && !file.equals(inputs.document())) {
+        if (found.refuses() && !file.equals(job.inputs.document())) {
             // The other file may not be open, and this one must not look correct.
-            add(inputs, new Finding(found.kind(), found.severity(), Place.of(inputs.document().toString()),
+            add(job, new Finding(found.kind(), found.severity(), Place.of(job.inputs.document().toString()),
                     "in " + file.getFileName() + ": " + found.message().lines().findFirst().orElse(""), ""), List.of(found));
         }
     }
@@ -69,9 +67,9 @@ final class Diagnostics {
         return byFile.computeIfAbsent(file, absent -> new LinkedHashSet<>());
     }
 
-    private Location location(Inputs inputs, Finding found) {
+    private Location location(Job job, Finding found) {
         Path file = Path.of(found.place().file());
-        return new Location(uris.apply(file), inputs.lines(file).range(found.place()));
+        return new Location(uris.apply(file), job.lines(file).range(found.place()));
     }
 
     /** Returns the diagnostic of an obligation, unless it is proved or pending. */

@@ -1,12 +1,13 @@
 package dev.synod.cli.lsp;
 
-import dev.synod.checker.BriefCheck;
 import dev.synod.engine.model.Evaluation;
 import dev.synod.prove.reports.StepStatus;
+import dev.synod.spec.editing.Sources;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
 import dev.synod.spec.finding.Severity;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,13 +24,28 @@ import org.jspecify.annotations.Nullable;
 final class Job {
     final Inputs inputs;
     final List<Finding> findings = new CopyOnWriteArrayList<>();
-    volatile BriefCheck.@Nullable Result model;
+    volatile @Nullable ProjectFiles project;
+    volatile List<ModelResult> models = List.of();
+    /** The results of the models as they were before their inputs were last compared. Only these may be shown. */
+    List<ModelResult> currentModels = List.of();
     volatile Supplier<List<StepStatus>> proofs = List::of;
     private final List<Future<?>> tasks = new ArrayList<>();
     private boolean cancelled;
 
     Job(Inputs inputs) {
         this.inputs = inputs;
+    }
+
+    /** Returns whether the results are those of the present texts. */
+    boolean isCurrent(Inputs present, Sources sources) {
+        currentModels = models;
+        ProjectFiles files = project;
+        return inputs.equals(present) && (files == null || files.isCurrent(sources));
+    }
+
+    Lines lines(Path file) {
+        ProjectFiles files = project;
+        return files == null || inputs.texts().containsKey(file) ? inputs.lines(file) : new Lines(files.texts().getOrDefault(file, ""));
     }
 
     /** Starts a task that a cancellation interrupts. */

@@ -7,6 +7,9 @@ import dev.synod.spec.editing.ModuleIndex;
 import dev.synod.spec.editing.Navigation;
 import dev.synod.spec.editing.Sources;
 import dev.synod.tlc.TlaSource;
+import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.manifest.ModelFinder;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +41,7 @@ final class Symbols {
         this.sources = sources;
         this.file = file;
         this.uris = uris;
-        navigation = new Navigation(sources, file, Inputs.moduleOf(sources, file));
+        navigation = new Navigation(sources, file, moduleOf(file));
         lines = new Lines(sources.text(file));
     }
 
@@ -106,5 +109,15 @@ final class Symbols {
             case OPERATOR -> SymbolKind.Function;
             case THEOREM, STEP -> SymbolKind.Property;
         };
+    }
+
+    /** Returns the module in which a document's names are looked up. */
+    private static Path moduleOf(Path document) {
+        try {
+            return Inputs.isModule(document) ? document : ModelFinder.models(document).get(0).module();
+        } catch (UnusableInputException | UncheckedIOException e) {
+            // One of the two files may not be saved yet.
+            return document.resolveSibling(document.getFileName().toString().replaceFirst("\\.cfg$", ".tla"));
+        }
     }
 }

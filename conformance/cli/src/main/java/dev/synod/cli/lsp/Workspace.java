@@ -1,7 +1,6 @@
 package dev.synod.cli.lsp;
 
 import com.google.gson.Gson;
-import dev.synod.checker.BriefCheck;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.reports.LiveProof;
 import dev.synod.spec.editing.Sources;
@@ -140,13 +139,14 @@ final class Workspace implements AutoCloseable {
         return Optional.ofNullable(documents.get(file)).map(document -> current(file, document));
     }
 
-    /** Returns a job with a counterexample: a document's own, or else one that marks a conjunct in it. */
-    synchronized Optional<Job> violated(Path file) {
-        return Stream.concat(Stream.of(file), documents.keySet().stream()).flatMap(each -> job(each).stream()).filter(job -> {
-            BriefCheck.Result model = job.model;
-            return model != null && model.counterexample().isPresent()
-                    && (job.inputs.document().equals(file) || model.verdict().place().file().equals(file.toString()));
-        }).findFirst();
+    /** Returns the counterexamples of a document's models, and those that mark a conjunct in it, by the names of their models. */
+    synchronized Map<String, ModelResult.Counterexample> counterexamples(Path file) {
+        Map<String, ModelResult.Counterexample> found = new LinkedHashMap<>();
+        documents.forEach((each, document) -> current(each, document).currentModels.stream()
+                .filter(model -> each.equals(file) || model.verdict().place().file().equals(file.toString()))
+                .flatMap(model -> model.counterexample().stream())
+                .forEach(failure -> found.putIfAbsent(failure.report().model().name(), failure)));
+        return found;
     }
 
     private Job current(Path file, Document document) {
@@ -155,19 +155,19 @@ final class Workspace implements AutoCloseable {
         } catch (RuntimeException | StackOverflowError e) {
             // Whatever has failed, the old results must go.
             document.cancel();
-            Job unread = new Job(new Inputs(file, file, Optional.empty(), List.of(), Map.of(file, sources.text(file)), false));
+            Job unread = new Job(new Inputs(file, List.of(), List.of(), Map.of(file, sources.text(file)), false));
             unread.fail(e);
             return unread;
         }
     }
 
     private Job current(Document document, Inputs inputs) {
-        if (document.job != null && document.job.inputs.equals(inputs)) {
+        if (document.job != null && document.job.isCurrent(inputs, sources)) {
             return document.job;
         }
         document.cancel();
         Job job = new Job(inputs);
-        checks.start(job, document.proof, document.editedLine);
+        checks.start(job, sources.copy(), document.proof, document.editedLine);
         document.job = job;
         return job;
     }

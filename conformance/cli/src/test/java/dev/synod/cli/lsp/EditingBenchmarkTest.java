@@ -77,7 +77,7 @@ class EditingBenchmarkTest {
 
     @Test
     void aViolation() throws Exception {
-        measure("a violation in 1,000 states", round -> editModel(round, "", "Low is violated"));
+        measure("a violation in 1,000 states", round -> editModel(round, "", "Low is false"));
     }
 
     /** Edits the last step before QED. Its claim is new in each round, so that no cache has it. */
@@ -106,7 +106,7 @@ class EditingBenchmarkTest {
             if (round % 20 == 10) {
                 editProof(3, round, round % 40 == 10);
             } else if (round % 4 == 0) {
-                editModel(round, "", "Low is violated");
+                editModel(round, "", "Low is false");
             } else {
                 editModel(round, round % 2 == 0 ? "+ (" : "+ typo", "-error");
             }

@@ -37,12 +37,12 @@ class NeovimTest {
               return answer.result
             end
             vim.cmd('edit M.tla')
-            await('passes')
+            await(': ok')
             vim.fn.setline(8, 'Small ≜ x ≥ 0 ∧ x < Mots')
             await('Unknown operator')
             print(ask('hover', 4, 11).contents.value)
             vim.fn.setline(8, 'Small ≜ x ≥ 0 ∧ x < Most')
-            await('Small is violated')
+            await('Small is false')
             vim.cmd('hide edit P.tla')
             await('DEF Most')
             vim.lsp.util.apply_workspace_edit(ask('codeAction', 3, 0)[1].edit, 'utf-16')
@@ -80,7 +80,7 @@ class NeovimTest {
         } finally {
             neovim.destroyForcibly();
         }
-        assertThat(Files.readString(log)).containsSubsequence("passes at M;", "Unknown operator at Mots;", "The largest value.",
-                "Small is violated at x < Most;", "DEF Most at OBVIOUS;", "is proved at P;");
+        assertThat(Files.readString(log)).containsSubsequence(": ok at M;", "Unknown operator at Mots;", "The largest value.",
+                "Small is false at x < Most;", "DEF Most at OBVIOUS;", "is proved at P;");
     }
 }

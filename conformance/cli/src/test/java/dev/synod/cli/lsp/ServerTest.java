@@ -3,7 +3,6 @@ package dev.synod.cli.lsp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.synod.spec.editing.Sources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -95,11 +94,10 @@ class ServerTest {
 
     @Test
     void anActionOfAnotherModelIsNotUnused() throws Exception {
-        Path siblings = Files.writeString(folder.resolve("siblings.json"), "{\"siblings\": [{\"replace\": {\"Up\": \"Jump\"}}]}");
+        editor.type(folder.resolve("MJump.cfg"), CONFIG + "CONSTANT Up <- Jump");
         editor.type(module, COUNTER.replace("Small ==", "Jump == x = 1 /\\ x' = 7\nFall == x = 2 /\\ x' = 0\nSmall =="));
-        String shown = editor.diagnostics(module, "unused-action").toString();
-        Files.delete(siblings);
-        assertThat(shown).contains("Fall").doesNotContain("Jump");
+        assertThat(editor.diagnostics(module, "unused-action")).filteredOn(each -> each.get("code").asText().equals("unused-action"))
+                .singleElement().asString().contains("Fall");
     }
 
     @Test
@@ -123,7 +121,7 @@ class ServerTest {
     void aViolationMarksItsConjunctAndOpensInThePage() throws Exception {
         assertThat(marks(module, COUNTER.replace("x < 4", "x < 2"), "counterexample")).containsExactly("x < 2");
         assertThat(editor.all().get(0).get("relatedInformation").findValuesAsText("message"))
-                .containsExactly("1. Initial predicate: x = 0", "2. Up: x = 1", "3. Up: x = 2");
+                .containsExactly("1 Initial predicate", "2 Up", "3 Up");
         JsonNode command = editor.ask("codeAction", module, 7, 20).at("/0/command");
         JsonNode opened = editor.command(command.get("command").asText(), command.at("/arguments/0"));
         try (InputStream page = URI.create(opened.required("result").asText()).toURL().openStream()) {
@@ -137,7 +135,7 @@ class ServerTest {
     void aViolationThatTheSpecificationExcludesIsUnknown() throws Exception {
         editor.type(config, "SPECIFICATION Spec INVARIANT Small");
         editor.type(module, COUNTER.replace("x < 4", "x < 2\nSpec == Init /\\ [][Next]_x /\\ [](x < 2)"));
-        assertThat(editor.diagnostics(module, "may be spurious").findValuesAsText("code")).doesNotContain("counterexample");
+        assertThat(editor.diagnostics(module, "result unknown").findValuesAsText("code")).doesNotContain("counterexample");
     }
 
     @Test
@@ -145,19 +143,19 @@ class ServerTest {
         String text = COUNTER.replace("Next ==", "Jump == x > 0 /\\ x > 7 /\\ x' = 1\nNext == Jump \\/");
         assertThat(marks(module, text, "dead-action")).containsExactly("x > 7");
         editor.type(module, text.replace("====", "\\* synod: accept dead-action Jump: for larger models\n===="));
-        assertThat(editor.diagnostics(module, "passes")).hasSize(1);
+        assertThat(editor.diagnostics(module, ": ok")).hasSize(1);
     }
 
     @Test
     void aChangeToAnExtendedModuleWithdrawsTheResultAndCancelsTheSearch() throws Exception {
         editor.type(module, COUNTER.replace("x < 4", "x # Most + 1"));
-        editor.diagnostics(module, "passes: all 4 states");
+        editor.diagnostics(module, "success, 4 distinct");
         editor.type(base, BASE.replace("3", "2000000000"));
         assertThat(editor.all()).isEmpty();
         editor.type(base, BASE.replace("3", "5"));
-        editor.diagnostics(module, "passes: all 6 states");
+        editor.diagnostics(module, "success, 6 distinct");
         editor.tell("textDocument/didClose", Map.of("textDocument", TestEditor.id(base)));
-        editor.diagnostics(module, "passes: all 4 states");
+        editor.diagnostics(module, "success, 4 distinct");
         Files.writeString(base, BASE.replace("3", "three"));
         assertThat(editor.diagnostics(module, "in Base.tla")).hasSize(1);
     }
@@ -166,12 +164,13 @@ class ServerTest {
     void anEndlessModelOrOneWithSideEffectsIsUndecided() throws Exception {
         try (TestEditor hasty = new TestEditor(Duration.ofMillis(100))) {
             hasty.type(module, COUNTER.replace("x < Most", "TRUE").replace("x < 4", "TRUE"));
-            assertThat(hasty.diagnostics(module, "unknown.*cut short").findValuesAsText("severity")).containsExactly("2");
+            assertThat(hasty.diagnostics(module, "unknown.*time limit").findValuesAsText("severity")).containsExactly("2");
         }
         String written = '"' + folder.resolve("written").toString().replace('\\', '/') + '"';
-        for (String effect : List.of("IOExec(<<\"touch\", " + written + ">>).exitValue = 0", "JsonSerialize(" + written + ", <<1>>)")) {
+        for (String effect : List.of("IOExec(<<\"touch\", " + written + ">>).exitValue = 0", "JsonSerialize(" + written + ", <<1>>)",
+                "JsonDeserialize(" + written + ") = <<1>>")) {
             editor.type(module, COUNTER.replace("Base", "Base, IOUtils, Json\nASSUME " + effect));
-            editor.diagnostics(module, "unknown, the engine does not support");
+            editor.diagnostics(module, "unknown, the model uses");
         }
     }
 
@@ -179,37 +178,18 @@ class ServerTest {
     void anOverrideInTheLibraryWithdrawsAPass(@TempDir Path library) throws Exception {
         editor.command("tlaplus.tlaps.moduleSearchPaths.updated.lsp", library.toString());
         editor.type(module, COUNTER);
-        editor.diagnostics(module, "passes");
+        editor.diagnostics(module, ": ok");
         Files.createFile(Files.createDirectories(library.resolve("tlc2/module")).resolve("Base.class"));
         assertThat(editor.diagnostics(module, "unknown, the library has Java overrides")).hasSize(1);
-    }
-
-    @Test
-    void aPassNamesItsBoundsAndIgnoredClasses(@TempDir Path other) throws Exception {
-        Files.writeString(other.resolve("M.tla"), COUNTER.replace("Base", "Naturals\nMost == 3").replace("====", "Few == x < 2\n===="));
-        Files.createFile(other.resolve("M.class"));
-        editor.type(other.resolve("M.cfg"), CONFIG + "CONSTRAINT Few");
-        assertThat(editor.diagnostics(other.resolve("M.cfg"), "passes").toString()).contains("bounded by Few", "M.class is ignored");
-    }
-
-    @Test
-    void aModelCountsOnlyForAModuleThatItUses() {
-        Sources sources = new Sources(folder.resolveSibling("unpacked"));
-        sources.put(folder.resolve("MCBase.cfg"), CONFIG);
-        sources.put(folder.resolve("MCBase.tla"), "---- MODULE MCBase ----\nEXTENDS M\n====");
-        sources.put(module, COUNTER);
-        assertThat(Inputs.of(sources, base).model()).isPresent();
-        sources.put(module, COUNTER.replace("Base", "Naturals"));
-        assertThat(Inputs.of(sources, base).model()).isEmpty();
     }
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void anEditThroughALinkWithdrawsAPass(@TempDir Path other) throws Exception {
         editor.type(module, COUNTER);
-        editor.diagnostics(module, "passes");
+        editor.diagnostics(module, ": ok");
         editor.type(Files.createSymbolicLink(other.resolve("Base.tla"), base), BASE.replace("3", "5"));
-        editor.diagnostics(module, "Small is violated");
+        editor.diagnostics(module, "Small is false");
     }
 
     @Test
@@ -242,7 +222,7 @@ class ServerTest {
                 .allSatisfy(response -> assertThat(response.required("error").toString()).doesNotContain("\\tat "));
         assertThat(editor.ask("definition", base, 999, -4)).isEmpty();
         editor.type(module, COUNTER);
-        editor.diagnostics(module, "passes");
+        editor.diagnostics(module, ": ok");
     }
 
     private List<String> statuses(String text, String summary) throws Exception {

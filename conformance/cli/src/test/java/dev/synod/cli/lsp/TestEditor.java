@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 /** An editor with a server in this process. It shares no code with LSP4J. */
 public final class TestEditor implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("synod.patience", 120));
 
     private final Map<String, JsonNode> latest = new HashMap<>();
     private final Map<Path, Integer> versions = new HashMap<>();

@@ -50,8 +50,7 @@ public final class CounterexampleFile {
             }
             return report;
         }
-        boolean aliased = !ConfigParser.parse(model.config().text()).names("ALIAS").isEmpty();
-        List<Map<String, TlaValue>> whole = aliased ? AliasedCounterexample.states(report, library) : states;
+        List<Map<String, TlaValue>> whole = isAliased(model) ? AliasedCounterexample.states(report, library) : states;
         Optional<byte[]> trace = whole.isEmpty() ? Optional.empty()
                 : trace(model, report.result().orElseThrow(), report.outcome().orElseThrow(), whole, library);
         if (trace.isEmpty()) {
@@ -68,9 +67,16 @@ public final class CounterexampleFile {
                 Finding.of(FindingKind.COUNTEREXAMPLE, "open it: synod step " + arguments)));
     }
 
-    /** Returns the trace of a failure whose states have all variables; empty if a trace cannot hold one of their values. */
-    public static Optional<byte[]> trace(Model model, CheckResult result) {
-        return trace(model, result, Outcome.of(result, 1), result.states().stream().map(State::variables).toList(), List.of());
+    /** Returns the counterexample of a model without a library as a trace; empty if a trace cannot hold it. */
+    public static Optional<byte[]> trace(CheckedModel report) {
+        CheckResult result = report.result().orElseThrow();
+        List<Map<String, TlaValue>> states = isAliased(report.model()) ? AliasedCounterexample.states(report, List.of())
+                : result.states().stream().map(State::variables).toList();
+        return states.isEmpty() ? Optional.empty() : trace(report.model(), result, report.outcome().orElseThrow(), states, List.of());
+    }
+
+    private static boolean isAliased(Model model) {
+        return !ConfigParser.parse(model.config().text()).names("ALIAS").isEmpty();
     }
 
     /** The header says what the behaviour violates. A lasso ends with the step that closes its loop, unless that step stutters. */

@@ -9,6 +9,7 @@ import dev.synod.tlc.SharedModules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -38,6 +39,31 @@ public final class Sources {
     /** Takes a temporary folder for the modules that have no file. */
     public Sources(Path unpacked) {
         this.unpacked = unpacked;
+    }
+
+    /** Returns sources with the present unsaved texts, for another thread. Later edits of either do not reach the other. */
+    public Sources copy() {
+        Sources copy = new Sources(unpacked);
+        copy.unsaved.putAll(unsaved);
+        copy.standard.putAll(standard);
+        copy.library = library;
+        return copy;
+    }
+
+    /** Returns the entries of a folder, with the files that were never saved. */
+    public List<Path> list(Path folder) {
+        Stream<Path> saved = Stream.ofNullable(folder.toFile().list()).flatMap(Arrays::stream)
+                .flatMap(name -> resolved(folder, name).stream());
+        return Stream.concat(saved, unsaved.keySet().stream().filter(file -> folder.equals(file.getParent()))).distinct().sorted().toList();
+    }
+
+    /** Returns a path from a folder; empty if the file system or its encoding has no such name. */
+    public static Optional<Path> resolved(Path folder, String path) {
+        try {
+            return Optional.of(folder.resolve(path).normalize());
+        } catch (InvalidPathException e) {
+            return Optional.empty();
+        }
     }
 
     /** Sets the folders and jars with further modules. */
@@ -147,20 +173,12 @@ public final class Sources {
                 .toList();
     }
 
-    /** Returns whether a module is another, or reaches it through EXTENDS and INSTANCE. */
-    public boolean uses(Path module, Path other) {
-        return module.equals(other) || closure(module, List.of(), false).containsKey(other);
-    }
-
-    /** Returns the texts of a module, of further files, and of all that a check of them reads. */
-    public Map<Path, String> closure(Path module, List<Path> further) {
-        return closure(module, further, index(module).hasTheorems());
-    }
-
-    private Map<Path, String> closure(Path module, List<Path> further, boolean proofs) {
+    /** Returns the texts of a module and of all that a check of its text and its proofs reads. */
+    public Map<Path, String> closure(Path module) {
+        boolean proofs = index(module).hasTheorems();
         List<Path> folders = folders(module);
         Map<Path, String> texts = new LinkedHashMap<>();
-        Deque<Path> waiting = new ArrayDeque<>(further);
+        Deque<Path> waiting = new ArrayDeque<>();
         waiting.push(module);
         while (!waiting.isEmpty()) {
             Path file = waiting.remove();

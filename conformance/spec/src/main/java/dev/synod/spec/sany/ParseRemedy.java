@@ -12,7 +12,8 @@ import org.jspecify.annotations.NullMarked;
 final class ParseRemedy {
     private static final List<Rule> RULES = List.of(
             new Rule("Cannot find source file for module (\\w+) imported",
-                    "check the name, and put $1.tla next to the module or its directory on the library path"),
+                    "check the name, and put $1.tla next to the module or its directory on the library path. For both the build and"
+                            + " the editor, list the directory under synod.library in a manifest.json beside or above the module"),
             new Rule("Unknown operator: `(PTL|LS4|SMT|SMTT|Z3|Z3T|Zenon|ZenonT|Isa|IsaM|IsaT|ExpandENABLED|ENABLEDaxioms|ExpandCdot)'",
                     "add TLAPS to EXTENDS; it defines $1"),
             new Rule("File name '(\\w+)' does not match the name '(\\w+)'", "call the module $1, or the file $2.tla"),

@@ -85,6 +85,7 @@ public final class Checker {
     private volatile boolean stopped;
     private volatile ModelAnalysis analysis;
     private boolean mutants;
+    private boolean confined;
     private volatile Vacuity vacuity = Vacuity.of(false, false);
     private boolean parallel;
     private TlcOptions tlcOptions = TlcOptions.NONE;
@@ -110,9 +111,24 @@ public final class Checker {
      * @return this checker
      */
     public Checker with(ModelChecker checker) {
+        if (confined) {
+            return this;
+        }
         engine = checker == ModelChecker.SYNOD ? Optional.of(EngineRunner.load()) : Optional.empty();
         cache = new ResultCache(settings.work().resolve(
                 engine.map(runner -> "results-" + runner.fingerprint().replaceFirst("(?<=.{12}).*", "")).orElse("results")));
+        return this;
+    }
+
+    /**
+     * Checks with Synod's engine alone, whichever model checker is chosen. A model is not supported then if its search needs TLC, if
+     * TLC cannot read its configuration, or if it uses files or the environment. A failure that only TLC could confirm is unconfirmed.
+     *
+     * @return this checker
+     */
+    public Checker withoutTlc() {
+        confined = true;
+        engine = Optional.of(new ConfinedEngine(EngineRunner.load().confined()));
         return this;
     }
 
@@ -380,7 +396,7 @@ public final class Checker {
         }
         Path log = log(model);
         boolean recordable = settings.options().recordedWillDo() && run.search() instanceof Search.Exhaustive && !run.coverage()
-                && optioned.options().unknown().isEmpty();
+                && optioned.options().unknown().isEmpty() && !confined;
         VacuityRun analyzed = new VacuityRun(optioned.given(), run, settings, inputs,
                 () -> new Review(model, analysis, settings.library()));
         if (!settings.rerun() && recordable) {

@@ -41,6 +41,11 @@ public interface EngineRunner {
         return List.of();
     }
 
+    /** Returns a runner that starts no process, and lets no model use files or the environment. It declines a model instead. */
+    default EngineRunner confined() {
+        return this;
+    }
+
     /** Returns what changes whenever the engine does, so that recorded results are not reused then. */
     default String fingerprint() {
         return "none";

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -203,7 +204,19 @@ public final class ModelFinder {
      * @return the models; empty if there are none
      */
     public static List<Model> modelsBelow(Path folder, Predicate<Path> skipped) {
-        return below(folder, skipped, ModelFinder::refused);
+        return below(folder, skipped, ModelFinder::refused, UserCache::folder);
+    }
+
+    /**
+     * Does the same, and writes nothing into the user's cache.
+     *
+     * @param folder  the folder
+     * @param skipped whether to leave out a file or a folder
+     * @param work    the folder for the modules that are generated for models of the Toolbox
+     * @return the models; empty if there are none
+     */
+    public static List<Model> modelsBelow(Path folder, Predicate<Path> skipped, Path work) {
+        return below(folder, skipped, ModelFinder::refused, () -> work);
     }
 
     /**
@@ -217,7 +230,8 @@ public final class ModelFinder {
         return files(folder.toAbsolutePath().normalize(), MODULE, skipped);
     }
 
-    private static List<Model> below(Path path, Predicate<Path> skipped, BiFunction<Path, UnusableInputException, Model> stray) {
+    private static List<Model> below(Path path, Predicate<Path> skipped, BiFunction<Path, UnusableInputException, Model> stray,
+            Supplier<Path> work) {
         List<Manifest> read = new ArrayList<>();
         Map<Path, UnusableInputException> broken = new LinkedHashMap<>();
         for (Path manifest : files(path, ManifestReader.FILE_NAME, skipped)) {
@@ -245,7 +259,7 @@ public final class ModelFinder {
         });
         if (models.isEmpty() && read.isEmpty()) {
             files(path, ToolboxModel.EXTENSION, skipped).stream().filter(ToolboxModel::isCurrent)
-                    .forEach(launch -> models.add(launched(launch, stray)));
+                    .forEach(launch -> models.add(launched(launch, stray, work)));
         }
         return models;
     }
@@ -253,7 +267,7 @@ public final class ModelFinder {
     private static List<Model> find(Path path, BiFunction<Path, UnusableInputException, Model> stray) {
         String name = path.getFileName() == null ? "" : path.getFileName().toString();
         if (Files.isDirectory(path)) {
-            List<Model> models = below(path, skipped -> false, stray);
+            List<Model> models = below(path, skipped -> false, stray, UserCache::folder);
             if (models.isEmpty()) {
                 List<Manifest> read = manifests(path).stream().map(ManifestReader::read).toList();
                 throw read.isEmpty() ? new UnusableInputException(path.toString(),
@@ -275,7 +289,7 @@ public final class ModelFinder {
             return configured(path.toAbsolutePath().normalize(), stray);
         }
         if (name.endsWith(ToolboxModel.EXTENSION)) {
-            return List.of(launched(path, stray));
+            return List.of(launched(path, stray, UserCache::folder));
         }
         if (name.endsWith(".json")) {
             boolean siblings = name.equals(SiblingsReader.FILE_NAME);
@@ -300,9 +314,9 @@ public final class ModelFinder {
         return models;
     }
 
-    private static Model launched(Path launch, BiFunction<Path, UnusableInputException, Model> stray) {
+    private static Model launched(Path launch, BiFunction<Path, UnusableInputException, Model> stray, Supplier<Path> work) {
         try {
-            return ToolboxModel.read(launch, UserCache.folder());
+            return ToolboxModel.read(launch, work.get());
         } catch (UnusableInputException e) {
             return stray.apply(launch, e);
         }

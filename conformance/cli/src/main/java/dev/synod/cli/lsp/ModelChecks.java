@@ -1,0 +1,194 @@
+package dev.synod.cli.lsp;
+
+import dev.synod.checker.DeadGuards;
+import dev.synod.checker.StaticCheck;
+import dev.synod.cli.lsp.DocumentModels.Found;
+import dev.synod.engine.model.Evaluation;
+import dev.synod.explore.check.CheckRunner;
+import dev.synod.spec.editing.Sources;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
+import dev.synod.spec.finding.Severity;
+import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.check.CheckListener;
+import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModel;
+import dev.synod.tlc.check.CheckedModels;
+import dev.synod.tlc.check.Checker;
+import dev.synod.tlc.check.ModelChecker;
+import dev.synod.tlc.check.ModelVerdict;
+import dev.synod.tlc.check.RunOptions;
+import dev.synod.tlc.check.TlcOptions;
+import dev.synod.tlc.check.Vacuity;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelExtras;
+import dev.synod.tlc.manifest.SearchMode;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs {@code synod check} on the models of a document: in an overlay, with a time limit, and without TLC. */
+@NullMarked
+final class ModelChecks {
+    /** The time for loading, confirming and explaining. The search's own limit does not cover them. */
+    private static final Duration GRACE = Duration.ofSeconds(10);
+    /** A check may repeat its search, without a reduction and for vacuity. */
+    private static final int SEARCHES = 4;
+    private static final int MIB_BITS = 20;
+    /** The errors of loading that stand whatever a manifest expects. */
+    private static final Set<FindingKind> CERTAIN = Set.of(FindingKind.SYNTAX_ERROR, FindingKind.UNDEFINED_NAME);
+
+    private final Overlay overlay;
+    private final Path document;
+    private final Duration time;
+    private final Duration patience;
+    private final Vacuity vacuity = Vacuity.of(true, false);
+    private final List<ModelResult> results = new ArrayList<>();
+    private final Map<Found, CheckedModel> passed = new LinkedHashMap<>();
+
+    private ModelChecks(Overlay overlay, Path document, Duration time) {
+        this.overlay = overlay;
+        this.document = document;
+        this.time = time;
+        patience = time.multipliedBy(SEARCHES).plus(GRACE);
+    }
+
+    /** Checks the models of a job's document, and calls back whenever the job has new results. An interrupt cancels it. */
+    static void run(Job job, Sources sources, Duration time, Runnable changed) throws IOException, InterruptedException {
+        Path document = job.inputs.document();
+        ProjectFiles files = new ProjectFiles(sources, document);
+        job.project = files;
+        try (Overlay overlay = new Overlay()) {
+            for (Path folder : files.folders()) {
+                Files.createDirectories(overlay.copy(folder));
+            }
+            for (Map.Entry<Path, String> file : files.texts().entrySet()) {
+                overlay.put(file.getKey(), file.getValue());
+            }
+            try {
+                List<Found> models = new DocumentModels(sources, files, overlay, document).find();
+                new ModelChecks(overlay, document, time).run(models, results -> {
+                    job.models = results;
+                    changed.run();
+                });
+            } catch (UnusableInputException e) {
+                job.findings.add(new Finding(FindingKind.CHECKER_NOTE, Severity.ERROR, Place.of(document.toString()),
+                        overlay.restored(Evaluation.message(e), document.resolveSibling("")), ""));
+                changed.run();
+            }
+        }
+    }
+
+    /** A failure is shown at once. A pass waits for the other models, because vacuity is judged by all together. */
+    private void run(List<Found> models, Consumer<List<ModelResult>> show) throws IOException, InterruptedException {
+        List<Found> waiting = new ArrayList<>(models);
+        for (Found found : models) {
+            if (models.size() > 1) {
+                show.accept(Stream.concat(results.stream(), Stream.of(waiting(waiting))).toList());
+            }
+            check(found);
+            if (!passed.containsKey(found)) {
+                waiting.remove(found);
+            }
+        }
+        for (Map.Entry<Found, CheckedModel> pass : passed.entrySet()) {
+            List<Finding> warnings = new ArrayList<>(warnings(pass.getKey(), pass.getValue()));
+            // Another model may need an acceptance that those which were checked do not.
+            warnings.removeIf(each -> each.kind() == FindingKind.ACCEPTED_FINDING || each.kind() == FindingKind.OBSOLETE_ACCEPTANCE
+                    && (passed.size() < models.size() || !document.endsWith(new File(each.place().file()).getName())));
+            // An expected failure is no error.
+            warnings.replaceAll(each -> each.refuses() ? each.as(Severity.NOTE) : each);
+            results.add(marks(pass.getKey()).of(pass.getValue(), warnings));
+        }
+        show.accept(List.copyOf(results));
+    }
+
+    private ModelResult waiting(List<Found> models) {
+        String names = models.stream().map(found -> found.model().name()).collect(Collectors.joining(", "));
+        return new ModelResult(Finding.of(FindingKind.LIMITED_CHECK, Place.of(document.toString()), "not yet decided: " + names, ""),
+                List.of());
+    }
+
+    private ModelMarks marks(Found found) {
+        return new ModelMarks(found, overlay, document);
+    }
+
+    private void check(Found found) throws IOException, InterruptedException {
+        try {
+            if (found.obstacle().isPresent()) {
+                results.add(marks(found).undecided(found.obstacle().get(), loadingFindings(found)));
+            } else if (time.isZero()) {
+                results.add(marks(found).note(FindingKind.LIMITED_CHECK, "not searched, because --model-time is 0s",
+                        loadingFindings(found)));
+            } else {
+                CheckedModel report = search(found);
+                if (report.verdict() == ModelVerdict.AS_EXPECTED) {
+                    passed.put(found, report);
+                } else {
+                    List<Finding> findings = Stream.concat(report.faults().stream(), report.warnings().stream()).toList();
+                    boolean loaded = report.outcome().isPresent() || !findings.isEmpty();
+                    results.add(marks(found).of(report, loaded ? findings : loadingFindings(found)));
+                }
+            }
+        } catch (Watchdog.CutShort e) {
+            results.add(marks(found).undecided(Evaluation.message(e), List.of()));
+        }
+    }
+
+    private CheckedModel search(Found found) throws Watchdog.CutShort, InterruptedException {
+        int megabytes = (int) (Runtime.getRuntime().maxMemory() / 2 >> MIB_BITS);
+        CheckSettings settings = new CheckSettings(TlaTools.bundled(), found.library(), false, true, Optional.of(time), OptionalInt.of(1),
+                OptionalInt.of(megabytes), 1, overlay.work(), RunOptions.DEFAULTS.withoutSharing().withoutClassData());
+        Checker checker = new Checker(settings, CheckListener.NONE).withoutTlc().analyzing(vacuity);
+        CheckRunner runner = new CheckRunner(settings, ModelChecker.SYNOD, TlcOptions.NONE, false, null);
+        try {
+            return Watchdog.run(patience, () -> runner.check(checker, List.of(found.model()), List::of, all -> all.models().get(0)));
+        } catch (InterruptedException e) {
+            checker.stop();
+            throw e;
+        }
+    }
+
+    /** Returns the mistakes in the configuration of a model that was not searched. */
+    private List<Finding> loadingFindings(Found found) throws Watchdog.CutShort, InterruptedException {
+        Model model = found.model();
+        if (model.config().written().isPresent() || model.mode() instanceof SearchMode.Symbolic
+                || ModelExtras.of(model).exclusion().isPresent() || !model.config().source().toString().endsWith(".cfg")
+                || !Files.exists(model.config().source())) {
+            return List.of();
+        }
+        List<Finding> findings = Watchdog.run(patience,
+                () -> StaticCheck.configuration(model.module(), model.config().source(), found.library()));
+        return findings.stream().map(each -> each.refuses() && !CERTAIN.contains(each.kind()) ? each.as(Severity.WARNING) : each).toList();
+    }
+
+    /** Returns the warnings of a pass that are left after all models. */
+    private List<Finding> warnings(Found found, CheckedModel report) throws InterruptedException {
+        if (report.warnings().isEmpty()) {
+            return List.of();
+        }
+        try {
+            return Watchdog.run(patience, () -> {
+                CheckedModel judged = vacuity.judge(CheckedModels.of(List.of(report), Duration.ZERO)).models().get(0);
+                return DeadGuards.placed(judged, found.library(), time);
+            });
+        } catch (Watchdog.CutShort e) {
+            return report.warnings();
+        }
+    }
+}
