@@ -51,7 +51,8 @@ final class ModelChecks {
     private static final int SEARCHES = 4;
     private static final int MIB_BITS = 20;
     /** The errors of loading that stand whatever a manifest expects. */
-    private static final Set<FindingKind> CERTAIN = Set.of(FindingKind.SYNTAX_ERROR, FindingKind.UNDEFINED_NAME);
+    private static final Set<FindingKind> CERTAIN = Set.of(FindingKind.SYNTAX_ERROR, FindingKind.UNDEFINED_NAME,
+            FindingKind.INVALID_OVERRIDE);
 
     private final Overlay overlay;
     private final Path document;

@@ -8,6 +8,7 @@ import dev.synod.spec.finding.Severity;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckedModel;
+import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.diagnostic.ModelDiagnostic;
 import dev.synod.tlc.manifest.Expectation;
@@ -53,7 +54,7 @@ final class ModelMarks {
         return switch (report.verdict()) {
             case AS_EXPECTED -> passed(report, findings);
             case SKIPPED -> note(FindingKind.LIMITED_CHECK, report.verdict().label() + ": " + reasons, findings);
-            case UNSUPPORTED -> undecided(reasons, findings);
+            case UNSUPPORTED -> findings.stream().anyMatch(Finding::refuses) ? failed(report, findings) : undecided(reasons, findings);
             case UNDECIDED -> undecided(reasons + causes(report).map(cause -> "\n" + cause).collect(Collectors.joining()), findings);
             case UNUSABLE -> DocumentModels.isUnpaired(model) && Inputs.isModule(document) ? undecided(reasons, List.of())
                     : failed(report, findings);
