@@ -10,7 +10,6 @@ import dev.synod.engine.model.FailedEvaluation;
 import dev.synod.engine.model.FalseConjunct;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
-import dev.synod.engine.model.PlusCalLabels;
 import dev.synod.engine.search.ModelSearch;
 import dev.synod.engine.search.SearchOptions;
 import dev.synod.engine.search.SearchResult;
@@ -173,7 +172,7 @@ final class Cause {
     }
 
     private Finding finding(Culprit culprit, String state) {
-        List<String> lines = new ArrayList<>(List.of(culprit.text() + PlusCalLabels.suffix(model.engine().spec(), culprit.position()),
+        List<String> lines = new ArrayList<>(List.of(culprit.position().plusCalText().orElse(culprit.text()),
                 culprit.reason(), culprit.values().isEmpty() ? "" : "where " + String.join(", ", culprit.values())));
         culprit.callers().forEach(caller -> lines.add("in " + caller));
         lines.add(state);

@@ -3,7 +3,6 @@ package dev.synod.checker;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.compile.Anomalies;
 import dev.synod.engine.model.Model;
-import dev.synod.engine.model.PlusCalLabels;
 import dev.synod.engine.search.SymmetricLiveness;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.SetValue;
@@ -33,14 +32,14 @@ final class Warnings {
         ResolvedSpec spec = model.engine().spec();
         met.changed().forEach((at, variable) -> all.add(Finding.of(FindingKind.CHANGED_AND_UNCHANGED, Place.of(at),
                 "the variable " + model.engine().variables().get(variable).name()
-                        + " is changed and also UNCHANGED, so the step is not taken" + PlusCalLabels.suffix(spec, at),
+                        + " is changed and also UNCHANGED, so the step is not taken",
                 "Remove it from UNCHANGED if the action should change it")));
         met.absent().forEach((at, key) -> all.add(Finding.of(FindingKind.EXCEPT_OUTSIDE_DOMAIN, Place.of(at),
-                "EXCEPT has no effect, because " + ValueText.brief(key) + " is not in the domain" + PlusCalLabels.suffix(spec, at),
+                "EXCEPT has no effect, because " + ValueText.brief(key) + " is not in the domain",
                 "Correct the field or index, or add the entry with @@")));
         met.undefined().forEach((at, error) -> all.add(Finding.of(FindingKind.UNDEFINED_ELEMENT, Place.of(at),
-                "the expression is undefined for an element or a disjunct (" + error + "). Another one decides, but TLC can fail here"
-                        + PlusCalLabels.suffix(spec, at), "Correct it, or exclude that case with IF")));
+                "the expression is undefined for an element or a disjunct (" + error + "). Another one decides, but TLC can fail here",
+                "Correct it, or exclude that case with IF")));
         all.sort(Comparator.comparing((Finding found) -> found.place().file()).thenComparingInt(found -> found.place().line())
                 .thenComparingInt(found -> found.place().column()));
         if (!model.liveness().isEmpty() && !(model.constraints().isEmpty() && model.actionConstraints().isEmpty())) {

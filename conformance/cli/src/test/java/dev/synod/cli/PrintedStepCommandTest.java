@@ -164,6 +164,7 @@ class PrintedStepCommandTest {
         assertAt(3, 3);
         assertThat(browser.all(".spacetime .loop-arrow")).hasSize(1);
         assertThat(browser.text(".pluscal .line.here")).contains("lit := FALSE");
+        assertThat(browser.text(".pluscal .where")).endsWith("Blink.tla:7 (label off)");
         assertThat(browser.text("main")).doesNotContain("not checked");
         browser.click("#forward");
         assertAt(2, 3);

@@ -260,7 +260,7 @@ class VacuityCommandTest {
                 ====
                 """);
         CommandRun.of(List.of("translate", module)).ending(0);
-        assertThat(check().ending(0)).contains("(PlusCal label look in line 6): `level > Size`",
-                "the action drain is never taken (PlusCal label drain in line 7)").doesNotContain("Terminating");
+        assertThat(check().ending(0)).containsPattern("Tank.tla:6:.*`level > Size`.*label look")
+                .contains("Tank.tla:7:7: the action drain is never taken", "(label drain, ").doesNotContain("Terminating");
     }
 }

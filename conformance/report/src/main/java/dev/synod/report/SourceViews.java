@@ -1,9 +1,12 @@
 package dev.synod.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.runtime.Ensemble;
+import dev.synod.spec.pluscal.Label;
+import dev.synod.spec.pluscal.PlusCalModule;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.trace.TraceHeader;
 import java.io.IOException;
@@ -37,6 +40,8 @@ public final class SourceViews {
         try {
             files = ModuleScan.files(module, library);
             json.put("module", modules.add(module, library)).set("modules", modules.json());
+            json.get("modules").forEach(each -> PlusCalModule.of(each.get("text").asText())
+                    .ifPresent(algorithm -> addLabels((ObjectNode) each, algorithm)));
             if (ensemble != null) {
                 json.set("methods", new MachineSources(folder).of(ensemble));
                 json.set("topology", RecordedCode.topology(ensemble, header));
@@ -44,6 +49,16 @@ public final class SourceViews {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void addLabels(ObjectNode module, PlusCalModule algorithm) {
+        ArrayNode labels = module.putObject("pluscal").put("first", algorithm.firstLine()).put("last", algorithm.lastLine())
+                .putArray("labels");
+        for (Label label : algorithm.labels()) {
+            ObjectNode entry = labels.addObject().put("action", label.action()).put("line", label.place().line())
+                    .put("context", label.place().context());
+            label.lines().forEach(entry.putArray("lines")::add);
         }
     }
 

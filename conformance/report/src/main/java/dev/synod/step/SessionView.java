@@ -15,6 +15,7 @@ import dev.synod.runtime.Ways;
 import dev.synod.runtime.network.Letter;
 import dev.synod.runtime.simulation.ManualRun;
 import dev.synod.runtime.values.NodeId;
+import dev.synod.spec.finding.PlusCalPlace;
 import dev.synod.trace.Printable;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -91,6 +92,11 @@ record SessionView(Cursor cursor, Watches watches) {
         SourceLocation location = subject.specification().location(cause.position());
         json.putObject("location").put("file", location.file() == null ? null : location.file().toString()).put("line", location.line())
                 .put("column", location.column());
+        PlusCalPlace source = cause.position().place().pluscal();
+        if (source != null) {
+            json.putObject("pluscal").put("line", source.line()).put("column", source.column()).put("context", source.context())
+                    .put("text", cause.position().plusCalText().orElse(cause.text()));
+        }
         return subject.sources().withKeys(json);
     }
 

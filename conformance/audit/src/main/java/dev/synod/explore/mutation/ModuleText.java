@@ -1,6 +1,6 @@
 package dev.synod.explore.mutation;
 
-import dev.synod.spec.checks.PlusCalSource;
+import dev.synod.spec.pluscal.PlusCalSource;
 import dev.synod.spec.resolved.Position;
 import dev.synod.tlc.TlaSource;
 import java.nio.file.Path;

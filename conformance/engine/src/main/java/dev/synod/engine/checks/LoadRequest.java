@@ -7,6 +7,7 @@ import dev.synod.spec.config.Token;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.pluscal.TranslationAcceptance;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
 import java.io.IOException;
@@ -101,13 +102,22 @@ public record LoadRequest(Tool tool, Configuration configuration, Map<String, St
                         new Place.End(token.line(), token.column() + name.length() - 1))).orElse(Place.of(configuration.file()));
     }
 
-    /** A {@link Configuration} has no positions, so its file is read again when there is a finding. A generated one has no file. */
+    /** Returns the configuration's comments that accept an edited PlusCal translation. */
+    public List<TranslationAcceptance> acceptances() {
+        return TranslationAcceptance.in(configuration.file(), text());
+    }
+
     private Statements statements() {
+        return ConfigParser.parse(text());
+    }
+
+    /** A {@link Configuration} has no positions, so its file is read again when there is a finding. A generated one has no file. */
+    private String text() {
         try {
             Path file = Path.of(configuration.file());
-            return ConfigParser.parse(Files.isRegularFile(file) ? SourceText.read(file) : "");
+            return Files.isRegularFile(file) ? SourceText.read(file) : "";
         } catch (IOException | InvalidPathException e) {
-            return ConfigParser.parse("");
+            return "";
         }
     }
 }

@@ -101,12 +101,16 @@ record Descent(Evaluator evaluator, State from, State to) {
             return Optional.empty();
         }
         return search.apply(new Item(callee.body(), context.enter(call))).map(found -> {
+            if (callee.position().algorithm() != null && found.position().plusCalLabel().isPresent()) {
+                // The culprit's label and process say more than the definitions that the PlusCal translator puts around it.
+                return found;
+            }
             List<String> arguments = IntStream.range(0, callee.arity()).mapToObj(i -> {
                 Value value = value(call.arguments().get(i), context);
                 return callee.parameters().get(i).name() + " = " + (value == null ? text(call.arguments().get(i)) : ValueText.brief(value));
             }).toList();
             return found.in(callee.name() + (arguments.isEmpty() ? "" : "(" + String.join(", ", arguments) + ")") + "  "
-                    + PlusCalLabels.shown(evaluator.engine().spec(), callee.body().position()));
+                    + callee.body().position());
         });
     }
 

@@ -3,7 +3,6 @@ package dev.synod.engine.search;
 import dev.synod.engine.State;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
-import dev.synod.engine.model.PlusCalLabels;
 import dev.synod.engine.model.Transition;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
@@ -66,7 +65,7 @@ final class Asymmetry {
     }
 
     private String shown(Position at) {
-        return PlusCalLabels.shown(model.engine().spec(), at);
+        return at + at.place().context();
     }
 
     /** Of a large state, only the first variables are shown in which it differs from another. */

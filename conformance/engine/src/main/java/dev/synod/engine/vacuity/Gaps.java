@@ -1,10 +1,10 @@
 package dev.synod.engine.vacuity;
 
-import dev.synod.engine.model.PlusCalLabels;
 import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.resolved.Position;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -43,11 +43,16 @@ final class Gaps {
             Point point = same.stream().filter(Point::isOutermostGap).findFirst().orElseThrow();
             // The place where a dead action is applied needs no finding of its own.
             boolean implied = point.kind == FindingKind.DEAD_BRANCH && ofDeadActions.contains(point.probe);
-            if (!implied && said.add(point.position + point.message.apply(new Wording(true, point.position)))) {
+            if (!implied && said.add(start(point.position) + point.message.apply(new Wording(true, point.position)))) {
                 gaps.add(gap(point, same));
             }
         }
         return gaps;
+    }
+
+    /** The calls of a PlusCal macro have one source, but each has its own position in the translation. */
+    private static String start(Position at) {
+        return at.module() + ":" + at.line() + ":" + at.column();
     }
 
     private Exercise.Gap gap(Point point, List<Point> same) {
@@ -82,8 +87,7 @@ final class Gaps {
     private String ofAction(Point point, List<Point> same, Wording wording) {
         List<String> reasons = same.stream().filter(Point::isOutermostGap).map(each -> each.probe.obstacle().reason.apply(wording))
                 .distinct().toList();
-        return point.message.apply(wording) + PlusCalLabels.suffix(source.spec, point.position)
-                + (reasons.size() == 1 && !reasons.get(0).isEmpty() ? ": " + reasons.get(0) : "");
+        return point.message.apply(wording) + (reasons.size() == 1 && !reasons.get(0).isEmpty() ? ": " + reasons.get(0) : "");
     }
 
     private String ofProperty(Point point, String owner, Wording wording) {

@@ -54,7 +54,7 @@ final class Source {
     }
 
     String quote(Expr expr) {
-        String text = text(expr);
+        String text = expr.position().plusCalText().orElseGet(() -> text(expr));
         return "`" + (text.length() <= LONGEST_QUOTE ? text : text.substring(0, LONGEST_QUOTE).strip() + " ...") + "`";
     }
 
@@ -64,7 +64,8 @@ final class Source {
         if (!at.module().equals(from.module())) {
             return quote(expr) + " (" + at + ")";
         }
-        return quote(expr) + (at.line() == from.line() ? "" : " (line " + at.line() + ")");
+        int line = at.place().written().line();
+        return quote(expr) + (line == from.place().written().line() ? "" : " (line " + line + ")");
     }
 
     /** Returns the name of the top-level definition around a position, or else that of the module. */

@@ -83,14 +83,24 @@ function Arguments({ action, variables, onAsk }) {
 /** A false conjunct with the values in it, and its place in the source. */
 function Obstacle({ obstacle, module }) {
   const bindings = Object.entries(obstacle.bindings);
+  const { pluscal, location } = obstacle;
+  const source = pluscal ? h(PlusCalRule, { file: location.file, place: pluscal }) : h(Rule, { module, action: obstacle.action, location });
   return h("div", { class: "obstacle" },
     h("p", null, h("b", null, obstacle.action), bindings.length ? [" with ", h("code", null, bindings.map(([k, v]) => k + " = " + v).join(", "))] : null,
       " fails at:"),
-    h("p", { class: "rule" }, h("code", null, obstacle.conjunct)),
+    h("p", { class: "rule" }, h("code", null, pluscal ? pluscal.text : obstacle.conjunct)),
     obstacle.reason === obstacle.conjunct + " is false" ? null : h("p", { class: "reason" }, h("code", null, obstacle.reason)),
     obstacle.operands.length ? h(Operands, { view: null, row: null, operands: obstacle.operands }) : null,
     h(Differences, { differences: obstacle.differences || [] }),
-    DATA.modules[obstacle.location.file] ? h(Rule, { module, action: obstacle.action, location: obstacle.location }) : null);
+    DATA.modules[location.file] ? source : null);
+}
+
+/** The statement of a PlusCal algorithm from which a false conjunct comes. */
+function PlusCalRule({ file, place }) {
+  return h("div", { class: "pluscal-rule" },
+    h("p", { class: "where" }, DATA.modules[file].path + ":" + place.line + ":" + place.column + (place.context ? " (" + place.context + ")" : "")),
+    h(ModuleText, { module: file, first: Math.max(1, place.line - 4), last: place.line + 3, label: "The statement in PlusCal",
+      marks: new Map([[place.line, { kind: "false", sign: "\u2717", from: place.column }]]) }));
 }
 
 /** The event at which a trace leaves the specification. */

@@ -85,11 +85,13 @@ function StepSource({ view, sources }) {
   const action = view.move.action.replace(/.*!/, "");
   const method = sources.methods && sources.methods[view.move.action];
   const found = definition(sources.module, action);
-  const plusCal = found && plusCalSource(DATA.modules[found.module].text, action, found.start);
+  const plusCal = found && plusCalSource(DATA.modules[found.module].pluscal, action);
   return view.move.kind !== "STEP" ? null : h(Panel, { name: "source", title: view.move.action + " in the source" },
     h("div", { class: classes("pair", (method || plusCal) && "both") },
-      plusCal ? h("section", { class: "pluscal" }, h("h4", null, "PlusCal"), h(ModuleText, { module: found.module, first: plusCal.first, last: plusCal.last,
-        marks: new Map(plusCal.marked.map((n) => [n, { kind: "here", sign: "\u25b8" }])), label: "PlusCal of " + action })) : null,
+      plusCal ? h("section", { class: "pluscal" }, h("h4", null, "PlusCal"),
+        h("p", { class: "where" }, DATA.modules[found.module].path + ":" + plusCal.line + " (" + plusCal.context + ")"),
+        h(ModuleText, { module: found.module, first: plusCal.first, last: plusCal.last,
+          marks: new Map(plusCal.lines.map((n) => [n, { kind: "here", sign: "\u25b8" }])), label: "PlusCal of " + action })) : null,
       h("section", null, method || plusCal ? h("h4", null, "TLA+") : null, h(ActionText, { module: sources.module, action })),
       method ? h("section", null, h("h4", null, "Java", sources.mutant ? ", without the seeded bug" : null), h(MethodText, { method, action })) : null));
 }

@@ -1,5 +1,7 @@
 package dev.synod.spec.analysis;
 
+import dev.synod.spec.finding.PlusCalPlace;
+import dev.synod.spec.pluscal.PlusCalModule;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Position;
@@ -19,8 +21,6 @@ import org.jspecify.annotations.NullMarked;
 public final class ModuleComments {
 
     private static final Pattern TOKEN = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"|\\\\\\*[^\\n]*|\\(\\*");
-    private static final Pattern ALGORITHM = Pattern.compile("--(fair\\s+)?algorithm\\b");
-    private static final Pattern NEXT_LABEL = Pattern.compile("(?m)^\\h*(\\w+\\h*:(?!=)|(fair|process|procedure)\\b)");
     private static final Pattern BRACKET = Pattern.compile("\\(\\*|\\*\\)");
     private static final Pattern HEADER = Pattern.compile("-{4,}\\s*MODULE\\s+\\w+\\s*-{4,}");
     private static final Pattern BEFORE_DESCRIPTION = Pattern.compile("[\\s-]*(EXTENDS\\s+\\w+(\\s*,\\s*\\w+)*\\s*)?");
@@ -60,8 +60,9 @@ public final class ModuleComments {
 
     /** Returns the comments of a symbol, or else those at its label or declaration in the module's PlusCal algorithm. */
     public static String of(ResolvedSpec spec, Symbol symbol) {
-        String own = of(spec, symbol.position());
-        return own.isEmpty() ? new ModuleComments(spec, symbol.position().module()).inAlgorithm(symbol.name()) : own;
+        Position at = symbol.position();
+        // The comments in a translation are the translator's own.
+        return at.place().pluscal() == null ? of(spec, at) : new ModuleComments(spec, at.module()).inAlgorithm(at);
     }
 
     /** Returns the comment of a definition as one line, or else that of the definition that it only renames; empty if there is none. */
@@ -70,7 +71,7 @@ public final class ModuleComments {
     }
 
     private static String ownOrRenamed(ResolvedSpec spec, Definition definition) {
-        String own = of(spec, definition.position());
+        String own = of(spec, definition);
         if (own.isEmpty() && definition.kind() == Definition.Kind.OPERATOR && definition.body() instanceof Expr.Call call
                 && call.arguments().isEmpty() && call.symbol() instanceof Definition renamed) {
             return ownOrRenamed(spec, renamed);
@@ -78,28 +79,30 @@ public final class ModuleComments {
         return own;
     }
 
-    /** The translator drops comments. Those of a label reach from the lines above it to the next label. */
-    private String inAlgorithm(String name) {
-        Matcher begin = ALGORITHM.matcher(text);
-        if (!begin.find()) {
+    /** The translator drops comments. Those of a label reach from the lines above it to the last line of its step before the next label. */
+    private String inAlgorithm(Position translated) {
+        PlusCalModule module = translated.algorithm();
+        PlusCalPlace source = translated.place().pluscal();
+        if (module == null || source == null) {
             return "";
         }
-        int end = closed(begin.end());
         spans.clear();
-        scan(begin.end(), end);
+        scan(text.indexOf("--", lineStart(module.firstLine())), lineStart(module.lastLine() + 1));
         StringBuilder code = new StringBuilder(text);
         spans.forEach(span -> code.replace(span.from(), span.to(), text.substring(span.from(), span.to()).replaceAll("\\S", " ")));
-        Matcher own = Pattern.compile("(?m)^\\h*(?:variables?\\h+)?" + Pattern.quote(name) + "\\h*(?:(:)(?!=)|=|\\\\in\\b|[,;]).*")
-                .matcher(code).region(begin.end(), end);
-        if (!own.find()) {
-            return "";
-        }
-        int from = afterCode(code, own.start());
-        int next = NEXT_LABEL.matcher(code).region(own.end(), end).results().findFirst().map(MatchResult::start).orElse(end);
-        int to = own.group(1) == null ? own.end() : afterCode(code, next);
+        int nextLabel = module.labels().stream().mapToInt(label -> label.place().line()).filter(line -> line > source.line()).min()
+                .orElse(Integer.MAX_VALUE);
+        int lastLine = translated.plusCalLabel().stream().flatMap(label -> label.lines().stream()).filter(line -> line < nextLabel)
+                .reduce(source.line(), Math::max);
+        int from = afterCode(code, lineStart(source.line()));
+        int to = lineStart(lastLine + 1);
         return spans.stream().filter(span -> from <= span.from() && span.from() < to)
                 .map(span -> lines(span).collect(Collectors.joining(" ")).strip()).filter(comment -> !comment.matches("end \\w+"))
                 .collect(Collectors.joining("; ")).replaceAll("\\s+", " ");
+    }
+
+    private int lineStart(int line) {
+        return text.lines().limit(line - 1L).mapToInt(before -> before.length() + 1).sum();
     }
 
     /** Returns the end of the last line with code before an offset. */

@@ -4,9 +4,12 @@ import dev.synod.spec.config.SourceText;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.pluscal.PlusCalModule;
+import dev.synod.spec.pluscal.TranslationCheck;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.tlc.SharedModules;
+import dev.synod.tlc.Words;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import pcal.Translator;
 
 /** Checks the modules of a specification. */
 @NullMarked
@@ -64,11 +66,11 @@ public final class ModuleChecks {
 
     /** Returns the syntax errors in the PlusCal algorithm of a file that has one. */
     public static List<Finding> algorithm(Path module) throws IOException {
-        return PlusCalTranslation.errors(module, SourceText.read(module),
-                Translator.class.getProtectionDomain().getCodeSource().getLocation());
+        return PlusCalModule.of(SourceText.read(module)).flatMap(read -> new TranslationCheck(module.toString(), read).error())
+                .stream().toList();
     }
 
     private static List<Finding> translation(Path module, String text, boolean fairness) {
-        return PlusCalTranslation.check(module, text, fairness, Translator.class.getProtectionDomain().getCodeSource().getLocation());
+        return PlusCalModule.of(text).map(read -> new TranslationCheck(Words.path(module), read).findings(fairness)).orElse(List.of());
     }
 }

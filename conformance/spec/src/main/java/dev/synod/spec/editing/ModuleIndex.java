@@ -1,8 +1,8 @@
 package dev.synod.spec.editing;
 
-import dev.synod.spec.checks.PlusCalSource;
 import dev.synod.spec.editing.Declaration.Kind;
 import dev.synod.spec.editing.Declaration.Span;
+import dev.synod.spec.pluscal.PlusCalSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -84,16 +84,30 @@ public record Finding(FindingKind kind, Severity severity, Place place, String m
             fields.put("endLine", end.line());
             fields.put("endColumn", end.column());
         }
+        PlusCalPlace source = place.pluscal();
+        if (source != null) {
+            fields.put("pluscal", source.fields());
+        }
         fields.put("message", message);
         fields.put("remedy", remedy);
         fields.values().removeAll(List.of("", 0));
         return fields;
     }
 
+    /** The text begins with the place in PlusCal, but may quote the translation. */
+    private String translated() {
+        PlusCalPlace source = place.pluscal();
+        if (source == null) {
+            return "";
+        }
+        String context = source.context().isEmpty() ? "" : source.context() + ", ";
+        return " (" + context + "translated at " + place.line() + ":" + place.column() + ")";
+    }
+
     /** Returns the text. That of a finding with a place has the id, as in {@code M.cfg:2:1: the value ... [ignored-value]. Correct it}. */
     @Override
     public String toString() {
-        return (hasFile() ? place + ": " + message + " [" + kind.id() + "]" : message)
+        return (hasFile() ? place + ": " + message + translated() + " [" + kind.id() + "]" : message)
                 + (remedy.isEmpty() ? "" : ". " + remedy);
     }
 }

@@ -94,6 +94,7 @@ public enum FindingKind {
     ACCEPTED_FINDING(Severity.NOTE),
     OBSOLETE_ACCEPTANCE(Severity.WARNING),
     INVALID_ACCEPTANCE(Severity.WARNING),
+    EDITED_TRANSLATION(Severity.NOTE),
 
     // Model checkers
     VACUOUS_LIVENESS(Severity.WARNING),

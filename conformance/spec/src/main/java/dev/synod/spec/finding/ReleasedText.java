@@ -20,6 +20,9 @@ public final class ReleasedText {
     /** A message may contain a colon, so the id of a finding without a place has a form of its own. */
     private static final Pattern UNPLACED = Pattern.compile("(?s)(.+) \\[id: ([a-z-]+)](?:\\. (.*))?");
 
+    private static final Pattern TRANSLATED = Pattern.compile(
+            " \\((?:label (\\w+), )?(?:process (\\w+), )?(?:procedure (\\w+), )?translated at (\\d{1,9}):(\\d{1,9})\\)\\z");
+
     private ReleasedText() { }
 
     /** Returns a text from which {@link #finding} reads the finding back, given the same kind for texts that name none. */
@@ -45,7 +48,17 @@ public final class ReleasedText {
     private static Optional<Finding> placed(MatchResult match) {
         Place place = new Place(match.group(1), Integer.parseInt(Objects.requireNonNullElse(match.group(2), "0")),
                 Integer.parseInt(Objects.requireNonNullElse(match.group(3), "0")));
-        return kind(match.group(5)).map(kind -> Finding.of(kind, place, match.group(4), Objects.requireNonNullElse(match.group(6), "")));
+        Matcher translated = TRANSLATED.matcher(match.group(4));
+        Place whole = translated.find() ? inTranslation(place, translated) : place;
+        String message = translated.replaceFirst("");
+        return kind(match.group(5)).map(kind -> Finding.of(kind, whole, message, Objects.requireNonNullElse(match.group(6), "")));
+    }
+
+    private static Place inTranslation(Place written, MatchResult translated) {
+        PlusCalPlace source = new PlusCalPlace(written.line(), written.column(), written.line(), written.column(),
+                Objects.requireNonNullElse(translated.group(1), ""), Objects.requireNonNullElse(translated.group(2), ""),
+                Objects.requireNonNullElse(translated.group(3), ""));
+        return new Place(written.file(), Integer.parseInt(translated.group(4)), Integer.parseInt(translated.group(5))).from(source);
     }
 
     private static Optional<Finding> unplaced(String text) {

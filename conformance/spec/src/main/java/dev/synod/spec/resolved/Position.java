@@ -1,6 +1,9 @@
 package dev.synod.spec.resolved;
 
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.pluscal.Label;
+import dev.synod.spec.pluscal.PlusCalModule;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -11,16 +14,22 @@ import org.jspecify.annotations.Nullable;
  * @param module        the name of the module's file, without its extension
  * @param writtenColumn the first column in the user's file, where Unicode operators and tabs take one each
  * @param writtenEnd    the last column there
+ * @param algorithm     the module, if the range is in its PlusCal translation; messages then show the source in the algorithm
  */
 @NullMarked
-public record Position(String module, int line, int column, int endLine, int endColumn, int writtenColumn, int writtenEnd)
-        implements Place.InModule {
+public record Position(String module, int line, int column, int endLine, int endColumn, int writtenColumn, int writtenEnd,
+        @Nullable PlusCalModule algorithm) implements Place.InModule {
     /** The position of something that is not written anywhere. */
     public static final Position NONE = new Position("", 0, 0, 0, 0);
 
     /** Creates a range whose columns are the same in the user's file. */
     public Position(String module, int line, int column, int endLine, int endColumn) {
         this(module, line, column, endLine, endColumn, column, endColumn);
+    }
+
+    /** Creates a range without a source in PlusCal. */
+    public Position(String module, int line, int column, int endLine, int endColumn, int writtenColumn, int writtenEnd) {
+        this(module, line, column, endLine, endColumn, writtenColumn, writtenEnd, null);
     }
 
     /** Returns whether this range includes another. */
@@ -31,6 +40,20 @@ public record Position(String module, int line, int column, int endLine, int end
 
     @Override
     public Place place() {
+        return algorithm == null ? inFile() : algorithm.mapped(inFile());
+    }
+
+    /** Returns the PlusCal statement or expression that is translated to this range. */
+    public Optional<String> plusCalText() {
+        return algorithm == null ? Optional.empty() : algorithm.quote(inFile());
+    }
+
+    /** Returns the PlusCal label in whose action this range is. */
+    public Optional<Label> plusCalLabel() {
+        return algorithm == null ? Optional.empty() : algorithm.label(inFile());
+    }
+
+    private Place inFile() {
         return module.isEmpty() ? Place.NONE : new Place(module + ".tla", line, writtenColumn, new Place.End(endLine, writtenEnd));
     }
 
@@ -47,6 +70,6 @@ public record Position(String module, int line, int column, int endLine, int end
 
     @Override
     public String toString() {
-        return module + ".tla:" + line + ":" + writtenColumn;
+        return algorithm == null ? module + ".tla:" + line + ":" + writtenColumn : place().toString();
     }
 }

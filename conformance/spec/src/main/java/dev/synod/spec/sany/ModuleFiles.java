@@ -6,6 +6,8 @@ import dev.synod.files.TemporaryFiles;
 import dev.synod.spec.config.SourceText;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.library.BundledModules;
+import dev.synod.spec.pluscal.PlusCalModule;
+import dev.synod.spec.pluscal.PlusCalModules;
 import dev.synod.spec.source.ModuleText;
 import dev.synod.spec.source.WrittenColumns;
 import dev.synod.spec.syntax.SyntaxErrors;
@@ -46,6 +48,7 @@ public final class ModuleFiles implements FilenameToStream, Closeable {
     /** The modules that follow another one in its file, by the names that files of their own would have. */
     private final Map<String, String> appended = new HashMap<>();
     private final WrittenColumns columns = new WrittenColumns();
+    private final Map<String, PlusCalModule> algorithms = new HashMap<>();
 
     /**
      * Finds modules with the help of a folder that somebody else removes.
@@ -114,9 +117,9 @@ public final class ModuleFiles implements FilenameToStream, Closeable {
                 .allMatch(e -> Arrays.equals(e.getValue(), content(find(e.getKey(), true))));
     }
 
-    /** Returns the columns of the modules that the parser asked for. */
-    WrittenColumns columns() {
-        return columns;
+    /** Returns the positions in the user's files of the modules that the parser asked for. */
+    WrittenPositions positions() {
+        return new WrittenPositions(columns, new PlusCalModules(Map.copyOf(algorithms)));
     }
 
     /** Returns the name of the module that the parser asked for last, in which a syntax error would be. */
@@ -199,8 +202,9 @@ public final class ModuleFiles implements FilenameToStream, Closeable {
         }
         byte[] bytes = content(file.toFile());
         ModuleText text = ModuleText.of(bytes);
-        columns.add(file.getFileName().toString().replaceFirst("\\.tla$", ""), bytes,
-                text.rewritten().orElseGet(() -> SourceText.of(bytes)));
+        String written = SourceText.of(bytes);
+        columns.add(file.getFileName().toString().replaceFirst("\\.tla$", ""), bytes, text.rewritten().orElse(written));
+        PlusCalModule.of(written).ifPresent(module -> algorithms.put(file.getFileName().toString(), module));
         text.appended().forEach((name, module) -> appended.putIfAbsent(name + ".tla", module));
         return text.rewritten().map(module -> rewritten(file.getFileName().toString(), module)).orElse(file.toString());
     }

@@ -7,7 +7,6 @@ import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.Symbol.Declared;
-import dev.synod.spec.source.WrittenColumns;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -34,7 +33,7 @@ import tla2sany.st.TreeNode;
 @NullMarked
 final class Modules {
     private final ModuleNode root;
-    private final WrittenColumns columns;
+    private final WrittenPositions positions;
     private final Predicate<ModuleNode> builtIn;
     private final Map<String, ModuleNode> byName = new HashMap<>();
     private final IdentityHashMap<SymbolNode, ModuleNode> homes = new IdentityHashMap<>();
@@ -45,8 +44,8 @@ final class Modules {
     private final IdentityHashMap<SemanticNode, Object> overridden = new IdentityHashMap<>();
     private final List<Declared> assigned = new ArrayList<>();
 
-    Modules(ModuleNode root, List<ModuleNode> all, Predicate<ModuleNode> builtIn, Overrides overrides, WrittenColumns columns) {
-        this.columns = columns;
+    Modules(ModuleNode root, List<ModuleNode> all, Predicate<ModuleNode> builtIn, Overrides overrides, WrittenPositions positions) {
+        this.positions = positions;
         this.root = root;
         this.builtIn = builtIn;
         all.forEach(module -> add(module, Set.of()));
@@ -56,11 +55,11 @@ final class Modules {
 
     /** Returns where a node is, also in the user's file. */
     Position position(SemanticNode node) {
-        return Nodes.written(Nodes.position(node), columns);
+        return positions.of(Nodes.position(node));
     }
 
     Position position(TreeNode syntax) {
-        return Nodes.written(Nodes.position(syntax), columns);
+        return positions.of(Nodes.position(syntax));
     }
 
     private void add(ModuleNode module, Set<OpDeclNode> outside) {

@@ -7,7 +7,6 @@ import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol.Bound;
 import dev.synod.spec.resolved.Symbol.Declared;
-import dev.synod.spec.source.WrittenColumns;
 import java.lang.reflect.Field;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -53,12 +52,6 @@ final class Nodes {
     static Position position(TreeNode syntax) {
         Location at = syntax.getLocation();
         return new Position(at.source(), at.beginLine(), at.beginColumn(), at.endLine(), at.endColumn());
-    }
-
-    /** Returns a position with the columns of the user's file. */
-    static Position written(Position at, WrittenColumns columns) {
-        return new Position(at.module(), at.line(), at.column(), at.endLine(), at.endColumn(),
-                columns.of(at.module(), at.line(), at.column()), columns.of(at.module(), at.endLine(), at.endColumn()));
     }
 
     /** Returns where the arguments of an application that are {@code @} are written. */

@@ -7,7 +7,6 @@ import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import dev.synod.spec.resolved.Symbol;
-import dev.synod.spec.source.WrittenColumns;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,9 +78,9 @@ public final class ResolvedReader {
         files.contents().forEach((file, content) -> sources.put(file.replaceFirst("\\.tla$", ""),
                 new String(content, StandardCharsets.UTF_8).lines().toList()));
         Set<String> bundled = sources.keySet().stream().filter(files::isBundled).collect(Collectors.toSet());
-        WrittenColumns columns = files.columns();
+        WrittenPositions positions = files.positions();
         return overrides -> SanyParser.exclusively(() -> resolve(root, parsed, sources, new Modules(root, parsed.modules(),
-                module -> module.isStandard() || bundled.contains(Nodes.position(module).module()), overrides, columns), columns,
+                module -> module.isStandard() || bundled.contains(Nodes.position(module).module()), overrides, positions), positions,
                 proofs));
     }
 
@@ -89,11 +88,11 @@ public final class ResolvedReader {
     private static List<Finding> ofUser(List<Finding> found, ModuleFiles files) {
         Stream<Finding> own = found.stream().flatMap(error -> files.sources().stream()
                 .filter(file -> file.endsWith(error.place().file())).limit(1).map(file -> Remedies.added(error, file)));
-        return Stream.concat(SanyParser.translations(files).stream(), own).toList();
+        return Stream.concat(SanyParser.translations(files).stream(), own.map(files.positions().algorithms()::mapped)).toList();
     }
 
     private static ResolvedSpec resolve(ModuleNode root, SanyParser.Parsed parsed, Map<String, List<String>> sources, Modules modules,
-            WrittenColumns columns, boolean proofs) {
+            WrittenPositions positions, boolean proofs) {
         Resolver resolver = new Resolver(modules);
         Map<String, Symbol> names = new LinkedHashMap<>();
         SymbolNode[] visible = Stream.of(root.getConstantDecls(), root.getVariableDecls(), root.getOpDefs(),
@@ -109,7 +108,7 @@ public final class ResolvedReader {
                 statements, Collections.unmodifiableMap(sources), words(parsed.modules(), sources.keySet()),
                 Stream.concat(Stream.of(root), root.getExtendedModuleSet().stream()).map(module -> module.getName().toString())
                         .collect(Collectors.toUnmodifiableSet()),
-                parsed.warnings().stream().map(each -> new ResolvedSpec.Warning(Nodes.written(each.position(), columns), each.text()))
+                parsed.warnings().stream().map(each -> new ResolvedSpec.Warning(positions.of(each.position()), each.text()))
                         .toList());
     }
 

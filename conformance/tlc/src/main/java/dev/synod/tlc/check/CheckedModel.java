@@ -2,8 +2,14 @@ package dev.synod.tlc.check;
 
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
+import dev.synod.spec.finding.PlusCalPlace;
+import dev.synod.spec.pluscal.PlusCalModules;
+import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.CheckResult;
+import dev.synod.tlc.result.Location;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +36,7 @@ public final class CheckedModel {
     private boolean upToDate;
     private Optional<CheckResult> result = Optional.empty();
     private Optional<Path> log = Optional.empty();
+    private PlusCalModules algorithms = PlusCalModules.NONE;
 
     private CheckedModel(Model model, ModelVerdict verdict) {
         this.model = model;
@@ -70,7 +77,19 @@ public final class CheckedModel {
         checked.upToDate = report.upToDate();
         checked.result = report.result();
         checked.log = report.log();
+        if (checked.failed() && checked.result.isPresent()) {
+            checked.algorithms = algorithms(report.model());
+        }
         return checked.withWarnings(report.warningFindings());
+    }
+
+    private static PlusCalModules algorithms(Model model) {
+        try {
+            return PlusCalModules.of(ModuleScan.texts(model.module(), List.of()));
+        } catch (IOException e) {
+            // A report may outlive its modules. It has the positions in their translations then.
+            return PlusCalModules.NONE;
+        }
     }
 
     /** Returns this result with only the texts of its findings. */
@@ -132,6 +151,41 @@ public final class CheckedModel {
     /** Returns the checker's log, if there is one. */
     public Optional<Path> log() {
         return log;
+    }
+
+    /** Returns what the user wrote for a location of the result: its source in a PlusCal algorithm, or else the location itself. */
+    public Location source(Location location) {
+        PlusCalPlace source = place(location).pluscal();
+        return source == null ? location
+                : new Location(location.module(), source.line(), source.column(), source.endLine(), source.endColumn());
+    }
+
+    /** Returns the {@link #source} of a location as text, such as {@code Counter.tla:12:3 (label Inc, process thread)}. */
+    public String describe(Location location) {
+        Place place = place(location);
+        return place.pluscal() == null ? location.toString() : place.described();
+    }
+
+    /** Returns the location of an error or of a false assumption, if the model was run now. */
+    public Optional<Location> errorLocation() {
+        CheckResult found = result.orElse(null);
+        if (found instanceof CheckResult.SpecError error) {
+            return error.location();
+        }
+        return found instanceof CheckResult.AssumptionFailed failed ? failed.location() : Optional.empty();
+    }
+
+    /** Returns a message of the result with the present line of a PlusCal assertion, which may have moved since it was translated. */
+    public String withAssertionLines(String message) {
+        return algorithms.withAssertionLines(message);
+    }
+
+    Place place(Location at) {
+        Place place = new Place(at.module() + ".tla", at.beginLine(), at.beginColumn(), new Place.End(at.endLine(), at.endColumn()));
+        // The source of a syntax error may lie before the token at which the parser stops.
+        return warnings.stream().filter(found -> found.kind() == FindingKind.SYNTAX_ERROR).map(Finding::place)
+                .filter(error -> error.file().equals(place.file()) && error.line() == place.line()).findFirst()
+                .orElseGet(() -> algorithms.mapped(place));
     }
 
     /** Returns the findings among the reasons. */
@@ -206,6 +260,10 @@ public final class CheckedModel {
         });
     }
 
+    CheckedModel withAlgorithms(PlusCalModules read) {
+        return changed(copy -> copy.algorithms = read);
+    }
+
     CheckedModel withLog(Optional<Path> file) {
         return changed(copy -> copy.log = file);
     }
@@ -220,6 +278,7 @@ public final class CheckedModel {
         copy.upToDate = upToDate;
         copy.result = result;
         copy.log = log;
+        copy.algorithms = algorithms;
         change.accept(copy);
         return copy;
     }

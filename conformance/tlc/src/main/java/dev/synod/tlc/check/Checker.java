@@ -445,7 +445,8 @@ public final class Checker {
         }
         warnings.addAll(mutants ? attempts.found().warnings() : review.warnings(found, attempts.found().warnings()));
         CheckedModel report = Comparison.judge(CheckedModel.of(model, outcome, warnings, Optional.of(result)),
-                Comparison.Figures.of(attempts.run()), review.doubt(outcome, warnings)).withLog(Optional.of(result.details().log()));
+                Comparison.Figures.of(attempts.run()), review.doubt(outcome, warnings)).withLog(Optional.of(result.details().log()))
+                .withAlgorithms(review.algorithms());
         if (attempts.note().isPresent()) {
             report = report.with(attempts.note().get());
         }

@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.PlusCalPlace;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.result.ActionCoverage;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.Lasso;
+import dev.synod.tlc.result.Location;
 import dev.synod.tlc.result.State;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,7 +68,10 @@ public final class JsonReport {
         strings(node.putArray("notes"), Finding.texts(report.notes()));
         node.set("findings", JSON.valueToTree(report.findings().stream().map(Finding::fields).toList()));
         report.outcome().ifPresent(outcome -> node.set("outcome", JSON.valueToTree(outcome)));
-        report.result().ifPresent(result -> details(node, result));
+        if (node.get("outcome") instanceof ObjectNode outcome) {
+            report.errorLocation().ifPresent(at -> plusCal(outcome, report, at));
+        }
+        report.result().ifPresent(result -> details(node, report, result));
         report.log().ifPresent(log -> node.put("log", log.toString()));
         return node;
     }
@@ -87,22 +92,22 @@ public final class JsonReport {
         return node;
     }
 
-    private static void details(ObjectNode node, CheckResult result) {
+    private static void details(ObjectNode node, CheckedModel report, CheckResult result) {
         if (result instanceof CheckResult.SafetyViolation violation) {
-            states(node, violation.behaviour());
+            states(node, report, violation.behaviour());
         } else if (result instanceof CheckResult.Deadlock deadlock) {
-            states(node, deadlock.behaviour());
+            states(node, report, deadlock.behaviour());
         } else if (result instanceof CheckResult.SpecError error) {
-            states(node, error.behaviour());
+            states(node, report, error.behaviour());
         } else if (result instanceof CheckResult.LivenessViolation violation) {
             Lasso lasso = violation.lasso();
-            states(node, lasso.states());
+            states(node, report, lasso.states());
             node.put("stuttering", lasso.stuttering());
             lasso.loopStart().ifPresent(number -> node.put("loopStart", number));
         }
         if (!result.details().coverage().isEmpty()) {
             ArrayNode coverage = node.putArray("coverage");
-            result.details().coverage().forEach(action -> coverage.add(coverage(action)));
+            result.details().coverage().forEach(action -> coverage.add(plusCal(coverage(action), report, action.location())));
         }
     }
 
@@ -111,13 +116,19 @@ public final class JsonReport {
                 .put("distinct", action.distinct()).put("generated", action.generated());
     }
 
-    private static void states(ObjectNode node, List<State> states) {
+    /** Adds the source of a location in a PlusCal translation, and returns the node. */
+    private static ObjectNode plusCal(ObjectNode node, CheckedModel report, Location at) {
+        PlusCalPlace source = report.place(at).pluscal();
+        return source == null ? node : node.set("pluscal", JSON.valueToTree(source.fields()));
+    }
+
+    private static void states(ObjectNode node, CheckedModel report, List<State> states) {
         ArrayNode behaviour = node.putArray("behaviour");
         for (State state : states) {
             ObjectNode item = behaviour.addObject();
             item.put("number", state.number());
             item.put("action", state.action());
-            state.location().ifPresent(at -> item.put("location", at.toString()));
+            state.location().ifPresent(at -> plusCal(item.put("location", at.toString()), report, at));
             ObjectNode variables = item.putObject("variables");
             state.variables().forEach((name, value) -> variables.put(name, value.toString()));
         }

@@ -6,6 +6,8 @@ import dev.synod.spec.checks.PlusCalTranslation;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Severity;
+import dev.synod.spec.pluscal.PlusCalModules;
+import dev.synod.spec.pluscal.TranslationAcceptance;
 import dev.synod.spec.sany.Remedies;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.Configuration;
@@ -41,6 +43,7 @@ final class Review {
     private final List<Path> library;
     private @Nullable ModelFacts facts;
     private ModelAnalysis.@Nullable Unavailable failure;
+    private PlusCalModules algorithms = PlusCalModules.NONE;
 
     Review(Model model, ModelAnalysis analysis, List<Path> library) {
         this.model = model;
@@ -77,8 +80,10 @@ final class Review {
         boolean fairness = !ConfigFile.parse(given.config().text()).properties().isEmpty();
         Map<Path, String> modules = ModuleScan.texts(given.module(), library);
         URL translator = tools.classPath().toUri().toURL();
-        CompletableFuture<List<Finding>> found = CompletableFuture.supplyAsync(() -> modules.entrySet().stream()
-                .flatMap(module -> PlusCalTranslation.check(module.getKey(), module.getValue(), fairness, translator).stream()).toList());
+        List<TranslationAcceptance> accepted = TranslationAcceptance.in(given.config().place(), given.config().text());
+        CompletableFuture<List<Finding>> found =
+                CompletableFuture.supplyAsync(() -> PlusCalTranslation.check(modules, accepted, fairness, translator));
+        algorithms = PlusCalModules.of(modules);
         facts();
         try {
             return found.join();
@@ -88,6 +93,11 @@ final class Review {
             }
             throw e;
         }
+    }
+
+    /** Returns the algorithms that {@link #translations} has read. */
+    PlusCalModules algorithms() {
+        return algorithms;
     }
 
     private List<Finding> findings() {
@@ -109,7 +119,7 @@ final class Review {
         boolean decided = DECIDED.contains(outcome.kind());
         List<Finding> loaded = findings();
         List<Finding> all = new ArrayList<>(ofChecker);
-        all.replaceAll(found -> Remedies.added(found, model.module()));
+        all.replaceAll(found -> algorithms.mapped(Remedies.added(found, model.module())));
         all.removeIf(warning -> loaded.stream().anyMatch(finding -> finding.kind() == warning.kind()));
         loaded.forEach(finding -> all.add(decided && finding.refuses() ? finding.as(Severity.WARNING) : finding));
         if (failure != null && decided) {

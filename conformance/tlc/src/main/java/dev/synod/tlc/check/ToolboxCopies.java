@@ -1,7 +1,7 @@
 package dev.synod.tlc.check;
 
-import dev.synod.spec.checks.PlusCalSource;
 import dev.synod.spec.config.SourceText;
+import dev.synod.spec.pluscal.PlusCalSource;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaSource;
 import dev.synod.tlc.Words;

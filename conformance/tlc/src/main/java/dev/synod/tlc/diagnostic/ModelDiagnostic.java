@@ -50,7 +50,7 @@ public final class ModelDiagnostic {
     public static List<String> lines(CheckedModel report, String again, boolean whole) {
         ModelDiagnostic diagnostic = new ModelDiagnostic(report, whole);
         String headline = report.reasons().isEmpty() ? report.verdict().label() : report.reasons().get(0);
-        diagnostic.lines.add(report.model().name() + ": " + headline);
+        diagnostic.lines.add(report.model().name() + ": " + report.withAssertionLines(headline));
         if (onlyCountsDiffer(report)) {
             diagnostic.changedCounts();
         } else {
@@ -99,7 +99,7 @@ public final class ModelDiagnostic {
     }
 
     private void failure() {
-        report.result().flatMap(CounterexampleText::property).ifPresent(property -> row("property", property));
+        report.result().flatMap(CounterexampleText::property).ifPresent(property -> row("property", report.withAssertionLines(property)));
         notes(FindingKind.PROPERTY_COMMENT).forEach(comment -> wrapped("comment", comment.message()));
         notes(FindingKind.CAUSE).forEach(this::cause);
         report.outcome().ifPresent(this::error);
@@ -132,13 +132,14 @@ public final class ModelDiagnostic {
     }
 
     private void cause(Finding cause) {
-        wrapped("cause", (cause.place().equals(Place.NONE) ? "" : cause.place() + "  ") + cause.message());
+        String place = cause.place().equals(Place.NONE) ? "" : cause.place().described() + "  ";
+        wrapped("cause", place + report.withAssertionLines(cause.message()));
         wrapped("fix", cause.remedy());
     }
 
     private void error(Outcome outcome) {
         if (outcome.place() != null) {
-            row("at", outcome.place());
+            row("at", report.errorLocation().map(report::describe).orElse(outcome.place()));
         }
         if (outcome.message() != null && !(outcome.kind() == ResultKind.LIMIT_REACHED && lines.get(0).endsWith(outcome.message()))) {
             row("message", outcome.message());
@@ -182,8 +183,8 @@ public final class ModelDiagnostic {
         }
     }
 
-    private static String step(State state) {
-        return state.number() + " " + state.action() + state.location().map(place -> "  " + place).orElse("");
+    private String step(State state) {
+        return state.number() + " " + state.action() + state.location().map(place -> "  " + report.describe(place)).orElse("");
     }
 
     private void variables(String indentation, State state) {

@@ -3,11 +3,14 @@ package dev.synod.tlc.process;
 import dev.synod.files.OutputFile;
 import dev.synod.files.TemporaryFiles;
 import dev.synod.spec.finding.Finding;
+import dev.synod.spec.pluscal.PlusCalModules;
+import dev.synod.spec.pluscal.TranslationAcceptance;
 import dev.synod.spec.sany.Remedies;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModuleReport;
 import dev.synod.tlc.ModuleReport.Status;
+import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.Programs;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.TlaSource;
@@ -86,8 +89,14 @@ public class ModuleTools {
             output = new ParserOutput();
             report = parse(module, true, output);
         }
-        output.findings().forEach(error -> errors.accept(Remedies.added(error, module)));
+        findings(module, output).forEach(errors);
         return report;
+    }
+
+    private List<Finding> findings(Path module, ParserOutput output) throws IOException {
+        List<Finding> found = output.findings();
+        PlusCalModules algorithms = found.isEmpty() ? PlusCalModules.NONE : PlusCalModules.of(ModuleScan.texts(module, library));
+        return found.stream().map(error -> algorithms.mapped(Remedies.added(error, module))).toList();
     }
 
     private ModuleReport parse(Path module, boolean privateImports, ParserOutput output) throws IOException, InterruptedException {
@@ -111,8 +120,10 @@ public class ModuleTools {
         // SANY exits with 0 even after semantic errors, and it may crash without one.
         if (output.hasError()) {
             ParserOutput.ParserError error = output.error();
-            String others = output.findings().stream().skip(1).map(other -> "\n" + Remedies.added(other, module))
-                    .collect(Collectors.joining());
+            List<Finding> found = findings(module, output);
+            // The report's location is in the translation, so an error in PlusCal is listed with its source too.
+            int said = found.isEmpty() || found.get(0).place().pluscal() == null ? 1 : 0;
+            String others = found.stream().skip(said).map(other -> "\n" + other).collect(Collectors.joining());
             return new ModuleReport(module, Status.WRONG, error.message() + others, error.location(), Optional.of(log));
         }
         boolean complete = ending.exitCode() == 0 && output.processed(name(module));
@@ -136,6 +147,11 @@ public class ModuleTools {
         String before = Files.readString(module, StandardCharsets.ISO_8859_1);
         if (!ALGORITHM.matcher(before).find()) {
             return new ModuleReport(module, Status.NOTHING_TO_DO, "no algorithm", Optional.empty(), Optional.empty());
+        }
+        Optional<TranslationAcceptance> accepted = EditedTranslations.acceptance(module);
+        if (accepted.isPresent()) {
+            return new ModuleReport(module, Status.NOTHING_TO_DO, "the edited translation is kept, as accepted at " + accepted.get().place()
+                    + "; to replace it, delete it first", Optional.empty(), Optional.empty());
         }
         Path log = log(module, "translate");
         Path folder = TemporaryFiles.directory("synod-pcal-");

@@ -40,7 +40,7 @@ public final class CoverageReport {
             int width = actions.stream().mapToInt(action -> action.action().length()).max().orElse(0);
             for (ActionCoverage action : actions) {
                 lines.add(String.format("  %-" + width + "s  %14s taken, %14s new states  %s", action.action(),
-                        Words.count(action.generated()), Words.count(action.distinct()), action.location()));
+                        Words.count(action.generated()), Words.count(action.distinct()), model.describe(action.location())));
             }
             never.forEach(action -> lines.add("  never taken: " + action));
         }

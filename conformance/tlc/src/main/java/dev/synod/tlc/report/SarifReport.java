@@ -196,7 +196,7 @@ public final class SarifReport {
     private String message(CheckedModel report) {
         List<String> parts = new ArrayList<>(List.of(report.model().name() + ": "
                 + String.join("; ", report.reasons())));
-        report.result().flatMap(CounterexampleText::property).ifPresent(parts::add);
+        report.result().flatMap(CounterexampleText::property).map(report::withAssertionLines).ifPresent(parts::add);
         report.outcome().filter(outcome -> outcome.message() != null && !report.reasons().contains(outcome.message()))
                 .ifPresent(outcome -> parts.add((outcome.place() == null ? "" : outcome.place() + ": ")
                         + outcome.message().strip()));

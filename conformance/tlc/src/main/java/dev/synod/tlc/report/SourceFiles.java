@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  */
 final class SourceFiles {
 
+    private final CheckedModel report;
     private final Path root;
     private final ModelConfig config;
     private final Optional<Path> manifest;
@@ -49,6 +50,7 @@ final class SourceFiles {
     }
 
     SourceFiles(CheckedModel report) {
+        this.report = report;
         this.root = report.model().module();
         this.config = report.model().config();
         this.manifest = report.model().manifest();
@@ -105,7 +107,8 @@ final class SourceFiles {
     }
 
     /** Returns the place that a tool tells, if it is in a file. */
-    Optional<Place> place(Location location) {
+    Optional<Place> place(Location reported) {
+        Location location = report.source(reported);
         Path file = modules.get(location.module());
         if (file == null) {
             return Optional.empty();
@@ -121,7 +124,7 @@ final class SourceFiles {
     /** Returns the range or the line of a finding; the root module if its file is not known. */
     Place place(Finding finding) {
         String named = finding.place().file();
-        int line = finding.place().line();
+        int line = finding.place().written().line();
         if (named.equals(config.place())) {
             return line > 0 ? range(config.source(), finding) : config(OptionalInt.empty());
         }
@@ -131,10 +134,11 @@ final class SourceFiles {
     }
 
     private static Place range(Path file, Finding finding) {
-        int line = finding.place().line();
+        int line = finding.place().written().line();
         // The configuration of a sibling is generated, so its columns are not those of a file.
-        return Optional.ofNullable(finding.place().end()).filter(end -> !file.toString().endsWith(".json"))
-                .map(end -> new Place(file, Optional.of(new Region(line, finding.place().column(), end.line(), end.column() + 1))))
+        return Optional.ofNullable(finding.place().written().end()).filter(end -> !file.toString().endsWith(".json"))
+                .map(end -> new Place(file,
+                        Optional.of(new Region(line, finding.place().written().column(), end.line(), end.column() + 1))))
                 .orElseGet(() -> wholeLine(file, line));
     }
 

@@ -66,7 +66,8 @@ public final class TextReport {
     public static List<String> lines(CheckedModels report, int width, boolean verbose) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(HEADER);
-        report.models().stream().filter(model -> !model.leftOut()).forEach(model -> rows.add(row(model)));
+        report.models().stream().filter(model -> !model.leftOut())
+                .forEach(model -> rows.add(row(model).stream().map(model::withAssertionLines).toList()));
         List<String> lines = new ArrayList<>(table(rows, width));
         Map<String, List<String>> remarks = new LinkedHashMap<>();
         for (CheckedModel model : report.models()) {

@@ -4,6 +4,7 @@ import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.pluscal.TranslationAcceptance;
 import dev.synod.tlc.Words;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,13 +58,20 @@ public record Acceptance(Path file, Place place, FindingKind kind, String subjec
             Matcher mark = MARK.matcher(lines.get(i));
             while (mark.find()) {
                 Place.End end = new Place.End(i + 1, mark.start(1) + mark.group(1).stripTrailing().length());
-                parse(file, new Place(name, i + 1, mark.start() + 1, end), mark.group(1), malformed).ifPresent(found::add);
+                if (TranslationAcceptance.in(name, mark.group()).isEmpty()) {
+                    parse(file, new Place(name, i + 1, mark.start() + 1, end), mark.group(1), malformed).ifPresent(found::add);
+                }
             }
         }
         return found;
     }
 
     private static Optional<Acceptance> parse(Path file, Place place, String text, Consumer<Finding> malformed) {
+        if (text.strip().startsWith(FindingKind.STALE_TRANSLATION.id())) {
+            malformed.accept(Finding.of(FindingKind.INVALID_ACCEPTANCE, place, "an acceptance needs a reason on its line",
+                    "Write " + TranslationAcceptance.TEMPLATE));
+            return Optional.empty();
+        }
         Matcher form = FORM.matcher(text);
         if (!form.matches() || form.group(4).equals(PLACEHOLDER)) {
             malformed.accept(Finding.of(FindingKind.INVALID_ACCEPTANCE, place, "an acceptance needs an id, a name and a reason on one line",

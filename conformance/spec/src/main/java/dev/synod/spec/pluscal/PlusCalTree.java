@@ -1,4 +1,4 @@
-package dev.synod.spec.checks;
+package dev.synod.spec.pluscal;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Vector;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -25,32 +26,59 @@ record PlusCalTree(String kind, Map<String, List<Object>> fields) {
 
     /** Parses the algorithm that begins at an offset, with the options that the translator in this loader last ran with. */
     @SuppressWarnings("JdkObsolete")
-    static PlusCalTree parse(ClassLoader loader, String source, int start) throws ReflectiveOperationException {
-        boolean fair = source.startsWith("--fair", start);
-        int end = start + (fair ? "--fair" : "--algorithm").length();
-        int line = (int) source.substring(0, end).chars().filter(character -> character == '\n').count();
-        int column = end - source.lastIndexOf('\n', start) - 1;
-        Vector<String> lines = new Vector<>(source.replace('\t', ' ').lines().toList());
+    static Object parse(ClassLoader loader, String input, AsciiText module, int start) throws ReflectiveOperationException {
+        boolean fair = module.text.startsWith("--fair", start);
+        int line = module.line(start) - 1;
+        int column = start + (fair ? "--fair" : "--algorithm").length() - module.offset(line, 0);
+        Vector<String> lines = new Vector<>(input.lines().map(text -> text + " ").toList());
         Class<?> parser = loader.loadClass("pcal.ParseAlgorithm");
         parser.getMethod("uncomment", Vector.class, int.class, int.class).invoke(null, lines, line, column);
         Class<?> type = loader.loadClass("pcal.PcalCharReader");
         Constructor<?> reader = type.getConstructor(Vector.class, int.class, int.class, int.class, int.class);
         reader.setAccessible(true);
-        return of(parser.getMethod("getAlgorithm", type, boolean.class).invoke(null,
-                reader.newInstance(lines, line, column, lines.size(), 0), fair));
+        return parser.getMethod("getAlgorithm", type, boolean.class).invoke(null,
+                reader.newInstance(lines, line, column, lines.size(), 0), fair);
     }
 
-    private static PlusCalTree of(Object node) throws IllegalAccessException {
+    /** Copies what {@link #parse} has returned. */
+    static PlusCalTree of(Object node) throws ReflectiveOperationException {
         Map<String, List<Object>> fields = new HashMap<>();
         for (Field field : node.getClass().getFields()) {
             if (!Modifier.isStatic(field.getModifiers())) {
                 add(field.get(node), fields.computeIfAbsent(field.getName(), name -> new ArrayList<>()));
             }
         }
+        Object region = node.getClass().getName().startsWith("pcal.AST") ? Origins.get(node, "getOrigin") : null;
+        if (region != null) {
+            Object begin = Origins.get(region, "getBegin");
+            fields.put("origin", List.of(Origins.get(begin, "getLine"), Origins.get(begin, "getColumn")));
+        }
         return new PlusCalTree(node.getClass().getSimpleName(), fields);
     }
 
-    private static void add(@Nullable Object value, List<Object> found) throws IllegalAccessException {
+    /** Returns the offset at which this statement, process or procedure begins; 0 if that is not known. */
+    int start(AsciiText module) {
+        List<Object> origin = fields.get("origin");
+        return origin == null ? 0 : module.offset((int) origin.get(0), (int) origin.get(1));
+    }
+
+    /** Returns the offset of the call, if this statement comes from a macro. */
+    Optional<Integer> macroCall(AsciiText module) {
+        return texts("macroLine").stream().map(Integer::parseInt).filter(line -> line > 0).findFirst()
+                .map(line -> module.offset(line - 1, Integer.parseInt(text("macroCol")) - 1));
+    }
+
+    boolean isLabelled() {
+        return kind.equals("LabeledStmt");
+    }
+
+    /** Returns this node and all below it, without those that have a label of their own. */
+    Stream<PlusCalTree> step() {
+        Stream<PlusCalTree> unlabelled = fields.keySet().stream().flatMap(this::nodes).filter(node -> !node.isLabelled());
+        return Stream.concat(Stream.of(this), unlabelled.flatMap(PlusCalTree::step));
+    }
+
+    private static void add(@Nullable Object value, List<Object> found) throws ReflectiveOperationException {
         if (value instanceof List<?> list) {
             for (Object element : list) {
                 add(element, found);

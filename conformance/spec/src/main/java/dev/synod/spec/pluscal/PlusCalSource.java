@@ -1,10 +1,11 @@
-package dev.synod.spec.checks;
+package dev.synod.spec.pluscal;
 
 import dev.synod.tlc.TlaSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -15,6 +16,10 @@ public record PlusCalSource(String text) {
     private static final Pattern ALGORITHM = Pattern.compile("--(?:fair(?:\\s|\\(\\*(?s:.*?)\\*\\)|\\\\\\*.*)++)?algorithm\\b");
     private static final Pattern HEAD = Pattern.compile(
             "--(?:fair\\s+)?algorithm\\s+\\w+\\s*(?:\\{|(?:variables?|define|macro|procedure|fair|process|begin)\\b)");
+    private static final Pattern ADDED_LABEL = Pattern.compile("\\bLbl_\\d+(?:\\(self\\))?\\s*==|\\blabelRoot\\b");
+    private static final Pattern OPTIONS = Pattern.compile("PlusCal\\s*options[^)]*");
+    /** With these options the translator writes files and starts TLC. */
+    private static final Pattern RUNS_TLC = Pattern.compile("-?\\b(?:my)?spec\\b[\\s,]*[^\\s,]*");
     private static final Pattern NEXT = Pattern.compile("\\bNext\\s*==");
     /** All that the translator takes for a mark. It uses the first of each kind. */
     private static final Pattern MARK = Pattern.compile("--fair|--algorithm|(?:BEGIN|END) +TRANSLATION");
@@ -66,17 +71,33 @@ public record PlusCalSource(String text) {
                 .flatMap(line -> Pattern.compile("(?m)^" + line + "$").matcher(text).region(from, text.length()).results()).findFirst();
     }
 
-    /** Returns the text between the marks of the translation. */
-    Optional<String> translation() {
-        return begin().flatMap(begin -> end().map(end -> text.substring(begin.end(), end.start())));
+    /** Returns the lines between the marks of the translation. */
+    Optional<Span> translation() {
+        return begin().flatMap(begin -> end().map(end -> new Span(begin.end() + 1, end.start())));
     }
 
-    /** Returns the text with the marks in prose blanked out, so that the translator finds the algorithm at an offset. */
+    /** Returns whether the translation may have been made with the option {@code -label}. */
+    boolean hasAddedLabels() {
+        return ADDED_LABEL.matcher(text).find();
+    }
+
+    /** Returns the text without marks in prose, so that the translator finds the algorithm at an offset. It keeps its lines. */
     String forTranslator(int start) {
         List<MatchResult> lines = Stream.of(begin(), end()).flatMap(Optional::stream).toList();
-        return MARK.matcher(text).replaceAll(mark -> mark.start() == start
+        StringBuilder input = new StringBuilder(MARK.matcher(text).replaceAll(mark -> mark.start() == start
                 || lines.stream().anyMatch(line -> line.start() <= mark.start() && mark.end() <= line.end()) ? mark.group()
-                : " ".repeat(mark.group().length()));
+                        : blanks(mark)));
+        if (lines.size() == 2) {
+            // The translator counts lines after it has removed those between the marks.
+            String lineBreaks = text.substring(lines.get(0).end() + 1, lines.get(1).start()).replaceAll("[^\\n]+", "");
+            input.replace(lines.get(0).end() + 1, lines.get(1).end(), lines.get(1).group() + lineBreaks);
+        }
+        return OPTIONS.matcher(input)
+                .replaceAll(options -> Matcher.quoteReplacement(RUNS_TLC.matcher(options.group()).replaceAll(PlusCalSource::blanks)));
+    }
+
+    private static String blanks(MatchResult match) {
+        return match.group().replaceAll("\\S", " ");
     }
 
     /** Returns whether the translator would take prose for the algorithm. */

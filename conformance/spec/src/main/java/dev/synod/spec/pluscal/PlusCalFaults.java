@@ -1,4 +1,4 @@
-package dev.synod.spec.checks;
+package dev.synod.spec.pluscal;
 
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
@@ -47,13 +47,10 @@ final class PlusCalFaults {
 
     /** Describes each fair process with a procedure that only a macro calls. The translator notes calls before it expands macros. */
     static List<Finding> lostFairness(PlusCalTree algorithm, Place place) {
-        Map<String, PlusCalTree> procedures = new HashMap<>();
-        algorithm.nodes("prcds").forEach(procedure -> procedures.put(procedure.text("name"), procedure));
         List<Finding> warnings = new ArrayList<>();
         algorithm.nodes("procs").filter(process -> !process.text("fairness").equals("0")).forEach(process -> {
-            Set<String> lost = called(process, procedures,
-                    caller -> caller.all().filter(node -> CALLS.contains(node.kind())).map(call -> call.text("to")).toList());
-            lost.removeAll(called(process, procedures, caller -> caller.texts("proceduresCalled")));
+            Set<String> lost = called(process, algorithm);
+            lost.removeAll(called(process, algorithm, caller -> caller.texts("proceduresCalled")));
             if (!lost.isEmpty()) {
                 warnings.add(Finding.of(FindingKind.LOST_FAIRNESS, place, "the PlusCal translation has no fairness condition for procedure "
                         + String.join(" or ", lost) + " in the fair process " + process.text("name")
@@ -63,7 +60,15 @@ final class PlusCalFaults {
         return warnings;
     }
 
-    private static Set<String> called(PlusCalTree process, Map<String, PlusCalTree> procedures, Function<PlusCalTree, List<String>> calls) {
+    /** Returns the procedures that a process calls, directly or not. */
+    static Set<String> called(PlusCalTree process, PlusCalTree algorithm) {
+        return called(process, algorithm,
+                caller -> caller.all().filter(node -> CALLS.contains(node.kind())).map(call -> call.text("to")).toList());
+    }
+
+    private static Set<String> called(PlusCalTree process, PlusCalTree algorithm, Function<PlusCalTree, List<String>> calls) {
+        Map<String, PlusCalTree> procedures = new HashMap<>();
+        algorithm.nodes("prcds").forEach(procedure -> procedures.put(procedure.text("name"), procedure));
         Set<String> found = new TreeSet<>();
         List<PlusCalTree> callers = new ArrayList<>(List.of(process));
         for (int i = 0; i < callers.size(); i++) {

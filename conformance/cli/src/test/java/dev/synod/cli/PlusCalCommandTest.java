@@ -1,0 +1,147 @@
+package dev.synod.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.spec.pluscal.PlusCalModule;
+import dev.synod.spec.pluscal.Renewal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the commands say about an algorithm in a module that the model extends. */
+class PlusCalCommandTest {
+    private static final String MODULE = """
+            ---- MODULE Counter ----
+            EXTENDS Integers, TLC
+            (* --algorithm counter
+            variables count = 0;
+            define
+              \\* No update is lost.
+              Correct == (\\A t \\in 1..2 : pc[t] = "Done") => count = 2
+            end define;
+            process thread \\in 1..2
+            variables tmp = 0;
+            begin
+              Get: tmp := count;
+              Inc:
+                count := tmp + 1;
+            end process;
+            end algorithm; *)
+            ====
+            """;
+    private static final String ACCEPTANCE = "\\* synod: accept stale-translation: a script makes Inc atomic\n";
+
+    @TempDir
+    private Path folder;
+
+    private Path write(String statement, String config) throws IOException {
+        String text = Renewal.of(PlusCalModule.of(MODULE.replace("count := tmp + 1", statement)).orElseThrow()).orElseThrow().text();
+        Files.writeString(folder.resolve("MC.tla"), "---- MODULE MC ----\nEXTENDS Counter\nOwn == Init /\\ [][Next]_vars\n====\n");
+        Files.writeString(folder.resolve("MC.cfg"), config);
+        return Files.writeString(folder.resolve("Counter.tla"), text);
+    }
+
+    private static void edit(Path file, String old, String now) throws IOException {
+        Files.writeString(file, Files.readString(file).replace(old, now));
+    }
+
+    private CommandRun check(String engine, String... more) {
+        return CommandRun.of(Stream.concat(Stream.of("check", folder.resolve("MC.tla"), "--engine", engine), Stream.of(more)).toList());
+    }
+
+    private String printed(String engine, int status) {
+        return check(engine).ending(status).replaceAll("\\s+", " ");
+    }
+
+    @Tag("sweep")
+    @ParameterizedTest
+    @ValueSource(strings = {"tlc", "synod"})
+    void aViolationHasItsConjunctAndStepsInTheAlgorithm(String engine) throws IOException {
+        write("count := tmp + 1", "SPECIFICATION Spec INVARIANT Correct");
+        assertThat(printed(engine, 1)).contains("comment No update is lost.", "cause Counter.tla:7:50 count = 2",
+                "Counter.tla:12:3 (label Get, process thread)", "Counter.tla:13:3 (label Inc, process thread)");
+        JsonNode step = new ObjectMapper().readTree(check(engine, "--json").out()).at("/models/0/behaviour/1");
+        assertThat(step.get("location").asText()).isEqualTo("Counter.tla:35:14");
+        assertThat(step.get("pluscal").toString()).contains("\"line\":12", "\"label\":\"Get\"", "\"process\":\"thread\"");
+    }
+
+    @Tag("sweep")
+    @ParameterizedTest
+    @ValueSource(strings = {"tlc", "synod"})
+    void errorsAreInTheAlgorithm(String engine) throws IOException {
+        write("count := cuont + 1", "SPECIFICATION Spec");
+        assertThat(printed(engine, 2)).contains("at Counter.tla:14:14 (label Inc, process thread)");
+        JsonNode error = new ObjectMapper().readTree(check(engine, "--json").out()).at("/models/0/findings/0");
+        assertThat(List.of(error.get("line").asInt(), error.at("/pluscal/line").asInt())).containsExactly(41, 14);
+        write("count := tmp +", "SPECIFICATION Spec");
+        assertThat(printed(engine, 2)).contains("at Counter.tla:14:18");
+        edit(write("assert tmp > 0", "SPECIFICATION Spec"), "EXTENDS", "\nEXTENDS");
+        assertThat(printed(engine, 1)).contains("cause Counter.tla:15:", "assertion at line 15").doesNotContain("line 14");
+    }
+
+    @Test
+    @Tag("sweep")
+    void anInstanceHasItsStepsInTheAlgorithm() throws IOException {
+        write("count := tmp + 1", "SPECIFICATION Own INVARIANT Right");
+        Files.writeString(folder.resolve("MC.tla"), """
+                ---- MODULE MC ----
+                VARIABLES n, pc, tmp
+                C == INSTANCE Counter WITH count <- n
+                Own == C!Spec
+                Right == C!Correct
+                ====
+                """);
+        assertThat(printed("tlc", 1)).contains("cause Counter.tla:7:50", "Counter.tla:13:3 (label Inc, process thread)");
+    }
+
+    @Test
+    void aDeadlockShowsWhereProcessesWait() throws IOException {
+        write("await count > 0", "SPECIFICATION Spec");
+        assertThat(printed("synod", 1)).contains("Counter.tla:14:11 (label Inc, process thread) await count > 0", "pass its await")
+                .doesNotContain("Terminating", "pc[self]");
+    }
+
+    @Test
+    void fairnessIsAdvisedInPlusCalWhereThatTakesEffect() throws IOException {
+        write("skip", "SPECIFICATION Spec PROPERTY Termination");
+        assertThat(printed("synod", 1)).contains("write `fair process` for thread").doesNotContain("WF_");
+        write("skip", "SPECIFICATION Own PROPERTY Termination");
+        assertThat(printed("synod", 1)).contains("WF_").doesNotContain("fair process");
+        write("skip end process; fair process waiter = 3 begin W: await count = 1 end process;"
+                + " fair process clock = 4 begin T: while TRUE do count := 1 - count end while", "SPECIFICATION Spec PROPERTY Served");
+        edit(folder.resolve("MC.tla"), "====", "Served == <>(pc[3] = \"Done\")\n====");
+        assertThat(printed("synod", 1)).contains("`fair+ process` for waiter");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MC.cfg, SPECIFICATION", "Counter.tla, EXTENDS"})
+    void anAcceptedTranslationIsCheckedAndKept(String file, String before) throws IOException {
+        Path module = write("count := tmp + 1", "SPECIFICATION Spec INVARIANT Correct");
+        edit(module, "tmp[self] + 1", "count + 1");
+        assertThat(printed("synod", 3)).contains("[stale-translation]", "synod: accept stale-translation");
+        edit(folder.resolve(file), before, ACCEPTANCE + before);
+        assertThat(check("synod", "--strict").ending(0)).contains("[edited-translation]").doesNotContain("synod translate");
+        assertThat(CommandRun.of(List.of("translate", module)).ending(0)).contains("the edited translation is kept");
+        edit(module, "count + 1", "count + 2");
+        assertThat(printed("synod", 1)).contains("Inc(self = ", "(label Inc, process thread)");
+        edit(module, "count + 2", "tmp[self] + 1");
+        assertThat(printed("synod", 1)).contains("[obsolete-acceptance]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" Other: by hand", ":", ": REASON"})
+    void anAcceptanceForAnotherModuleOrWithoutAReasonIsNone(String rest) throws IOException {
+        edit(write("count := tmp + 1", "SPECIFICATION Spec \\* synod: accept stale-translation" + rest), "tmp[self] + 1", "count + 1");
+        assertThat(check("synod").ending(3)).contains("[stale-translation]");
+    }
+}

@@ -1,0 +1,157 @@
+package dev.synod.spec.pluscal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
+import dev.synod.spec.finding.ReleasedText;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class PlusCalModuleTest {
+    private static final String BRACES = """
+            ---- MODULE M ----
+            EXTENDS Naturals, Sequences, TLC
+            (* --algorithm M {
+              variable x = 101;
+              define { Small == x < 102 }
+              macro add(n) {
+                await x < 103; x := x + n }
+              procedure work(arg) {
+                w: assert arg > 104; return }
+              process (one \\in 1..2) variable own = 105; {
+                a:
+                  add(106);
+                  call work(107) }
+              process (two = 3) {
+                a: if (x = 108) {
+                  x := 109 } }
+            } *)
+            ====
+            """;
+    private static final String WORDS = """
+            ---- MODULE M ----
+            EXTENDS Naturals, Sequences, TLC
+            (* --algorithm M
+              variable x = 101;
+              define Small == x < 102 end define;
+              macro add(n) begin
+                await x < 103; x := x + n end macro;
+              procedure work(arg) begin
+                w: assert arg > 104; return end procedure;
+              process one \\in 1..2 variable own = 105; begin
+                a:
+                  add(106);
+                  call work(107) end process;
+              process two = 3 begin
+                a: if x = 108 then
+                  x := 109 end if end process;
+            end algorithm *)
+            ====
+            """;
+
+    private static PlusCalModule module(String text) {
+        return PlusCalModule.of(text).orElseThrow();
+    }
+
+    private static String translated(String text) {
+        return Renewal.of(module(text)).orElseThrow().text();
+    }
+
+    private static String algorithm(String body) {
+        return "---- MODULE M ----\n(* --algorithm M { variable x = 0;\n" + body + " } *)\n====\n";
+    }
+
+    private static Place find(String text, String after, String part) {
+        int at = text.indexOf(part, text.indexOf(after));
+        assertThat(at).as(part).isPositive();
+        int line = (int) text.substring(0, at + 1).lines().count();
+        int column = at - text.lastIndexOf('\n', at);
+        return new Place("M.tla", line, column, new Place.End(line, column + part.length() - 1));
+    }
+
+    private static Place mapped(String text, String part) {
+        return module(text).mapped(find(text, "BEGIN TRANSLATION", part));
+    }
+
+    static Stream<String> spellings() {
+        String text = translated(BRACES);
+        String translation = text.substring(text.indexOf("\\* BEGIN"), text.indexOf("===="));
+        return Stream.of(text, translated(WORDS), translated(WORDS.replace("\n", "\r\n")), text.replace("  ", "\t"),
+                text.replace("\\in", "∈"), BRACES.replace("(* --", translation + "(* --"),
+                text.replace(translation, translation.replace("\n", "\n\n ").replace(" = ", "=")),
+                text.replace("VARIABLES x, pc", "VARIABLES pc, x").replace("x' = x\n", "UNCHANGED x\n"),
+                translated(BRACES.replace("(* --", "(* PlusCal options (-termination, -lineWidth 60) *)\n(* --")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("spellings")
+    void eachNumberLeadsToItsSourceWithLabelAndProcess(String text) {
+        List<String> contexts = List.of("", "", " (label a, process one)", " (label w, procedure work)", " (process one)",
+                " (label a, process one)", " (label a, process one)", " (label a, process two)", " (label a, process two)");
+        assertThat(new TranslationCheck("M.tla", module(text)).findings(true)).isEmpty();
+        for (int index = 0; index < contexts.size(); index++) {
+            String number = String.valueOf(101 + index);
+            Place place = module(text).mapped(find(text, "VARIABLES", number));
+            assertThat(place.written()).as(number).isEqualTo(find(text, "--algorithm", number));
+            assertThat(place.context()).as(number).isEqualTo(contexts.get(index));
+        }
+    }
+
+    @Test
+    void aRenamedLabelHasItsWrittenNameAndTheLinesOfItsMacro() {
+        String text = translated(BRACES);
+        assertThat(mapped(text, "a_(self) ==").described()).isEqualTo("M.tla:11:5 (label a, process one)");
+        assertThat(module(text).label(mapped(text, "a_(self) ==")).orElseThrow().lines()).contains(7, 11, 12, 13).doesNotContain(15);
+        assertThat(module(text).quote(mapped(text, "x < 103"))).contains("await x < 103");
+        assertThat(mapped(text, "[][Next]_vars").pluscal()).isNull();
+    }
+
+    @Test
+    void anAddedLabelIsAtItsStatement() {
+        String text = translated(algorithm("macro m() { x := 2 } {\nx := 1;\nm();\nwhile (x < 5) { x := x + 1 } }"));
+        assertThat(module(text).labels()).extracting(label -> label.action() + " " + label.place().line())
+                .containsExactly("Lbl_1 4", "Lbl_2 5", "Lbl_3 6");
+    }
+
+    @Test
+    void aProcessWithoutAProgramCounterHasItsLabel() {
+        String text = translated(algorithm("process (p \\in {1}) {\nloop: while (TRUE) { x := 1 } }"));
+        assertThat(mapped(text, "p(self) ==").described()).isEqualTo("M.tla:4:1 (label loop, process p)");
+    }
+
+    @Test
+    void anEditedLineOfTheTranslationHasNoSource() {
+        String text = translated(BRACES).replace("/\\ x < 103", "/\\ x < 77\n/\\ x < 103");
+        assertThat(mapped(text, "x < 77").pluscal()).isNull();
+        assertThat(mapped(text, "/\\ x <").pluscal()).isNull();
+        assertThat(mapped(text, "x < 103")).hasToString("M.tla:7:11");
+    }
+
+    @Test
+    void anErrorInAMacroDoesNotAffectTheNextTranslation() {
+        assertThat(new TranslationCheck("M.tla", module(BRACES.replace("x := x + n", "x = n"))).error()).get()
+                .extracting(error -> error.place().line()).isEqualTo(7);
+        assertThat(module(translated(BRACES + "\n")).labels()).hasSize(3);
+    }
+
+    @Test
+    void anOptionDoesNotStartTlc() {
+        String text = translated(BRACES.replace("(* --", "(* PlusCal options (-spec PlusCal) *) (* --"));
+        assertThat(module(text).labels()).hasSize(3);
+        assertThat(Path.of("AST.tla")).doesNotExist();
+    }
+
+    @Test
+    void theTextOfAFindingKeepsBothPositions() {
+        Finding found = Finding.of(FindingKind.DEAD_BRANCH, mapped(translated(BRACES), "x < 103"), "never true", "Correct it");
+        Finding read = ReleasedText.finding(found.toString(), FindingKind.CHECKER_NOTE);
+        assertThat(read.place().described()).isEqualTo("M.tla:7:11 (label a, process one)");
+        assertThat(read.fields()).containsEntry("line", found.place().line()).containsEntry("message", "never true");
+    }
+}
