@@ -72,7 +72,10 @@ final class Checks implements AutoCloseable {
         Path module = copies.copy(job.inputs.document());
         boolean hasProofs = ProofFiles.provesOwnTheorems(module, job.inputs.folders());
         StaticCheck.Result parsed = StaticCheck.module(module, hasProofs, job.inputs.folders());
-        if (!add(job, copies, parsed.findings())) {
+        boolean valid = add(job, copies, parsed.findings());
+        job.proving = valid && parsed.proofs().isPresent() && !settings.proofTime().isZero();
+        changed.run();
+        if (!valid) {
             return false;
         }
         parsed.proofs().filter(read -> !settings.proofTime().isZero()).ifPresent(read -> {
@@ -88,6 +91,8 @@ final class Checks implements AutoCloseable {
             job.proofs = steps;
             changed.run();
         }));
+        job.proving = false;
+        changed.run();
     }
 
     private static List<Finding> restored(Job job, Snapshot copies, List<Finding> findings) {

@@ -2,6 +2,7 @@ package dev.synod.cli.lsp;
 
 import dev.synod.prove.reports.StepStatus.Obligation;
 import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -33,6 +34,10 @@ final class Diagnostics {
 
     void add(Job job) {
         Inputs inputs = job.inputs;
+        if (job.proving) {
+            add(job, Finding.of(FindingKind.LIMITED_CHECK, Place.of(inputs.document().toString()), "the proofs are being checked", ""),
+                    List.of());
+        }
         job.findings.forEach(found -> add(job, found, List.of()));
         for (ModelResult model : job.currentModels) {
             add(job, model.verdict(), model.steps());
@@ -72,12 +77,13 @@ final class Diagnostics {
         return new Location(uris.apply(file), job.lines(file).range(found.place()));
     }
 
-    /** Returns the diagnostic of an obligation, unless it is proved or pending. */
+    /** Returns the diagnostic of an obligation, unless it is proved, or is a theorem that only waits for its leaves. */
     static Optional<Diagnostic> of(Obligation obligation, Lines lines) {
         Optional<DiagnosticSeverity> severity = switch (obligation.status()) {
             case WRONG, OPEN, UNCHECKED -> Optional.of(DiagnosticSeverity.Error);
-            case MISSING, OMITTED, CONDITIONAL, UNCONFIRMED -> Optional.of(DiagnosticSeverity.Warning);
-            case PENDING, PROVED -> Optional.empty();
+            case SEARCHING, MISSING, OMITTED, CONDITIONAL, UNCONFIRMED -> Optional.of(DiagnosticSeverity.Warning);
+            case PENDING -> obligation.lines().isEmpty() ? Optional.empty() : Optional.of(DiagnosticSeverity.Information);
+            case PROVED -> Optional.empty();
         };
         return severity.map(level -> new Diagnostic(lines.range(obligation.place()), String.join("\n", obligation.lines()), level, "synod",
                 "proof-" + ProofMessages.word(obligation.status())));

@@ -29,6 +29,8 @@ final class Job {
     /** The results of the models as they were before their inputs were last compared. Only these may be shown. */
     List<ModelResult> currentModels = List.of();
     volatile Supplier<List<StepStatus>> proofs = List::of;
+    /** Whether the document has proofs without a final result. Until it is parsed, that is assumed if it has theorems. */
+    volatile boolean proving;
     private final List<Future<?>> tasks = new ArrayList<>();
     private boolean cancelled;
 
@@ -58,6 +60,7 @@ final class Job {
     void fail(Throwable why) {
         findings.add(new Finding(FindingKind.LIMITED_CHECK, Severity.WARNING, Place.of(inputs.document().toString()),
                 "the check was cut short: " + Evaluation.message(why), ""));
+        proving = false;
     }
 
     synchronized void cancel() {

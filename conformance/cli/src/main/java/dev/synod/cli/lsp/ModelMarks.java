@@ -111,6 +111,8 @@ final class ModelMarks {
         FindingKind kind = states.isEmpty() ? FindingKind.CHECKER_NOTE : FindingKind.COUNTEREXAMPLE;
         if (report.result().orElse(null) instanceof CheckResult.AssumptionFailed) {
             kind = FindingKind.FALSE_ASSUMPTION;
+        } else if (report.verdict() == ModelVerdict.UNDECIDED) {
+            kind = FindingKind.UNCONFIRMED_RESULT;
         } else if (ModelDiagnostic.onlyCountsDiffer(report)) {
             kind = FindingKind.CHANGED_COUNTS;
         }

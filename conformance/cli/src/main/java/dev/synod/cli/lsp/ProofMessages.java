@@ -26,10 +26,10 @@ final class ProofMessages {
     private static String marker(Status status) {
         return switch (status) {
             case WRONG, OPEN, UNCHECKED -> "failed";
-            case PENDING -> "progress";
+            case SEARCHING, PENDING -> "progress";
             case MISSING -> "missing";
-            case OMITTED, CONDITIONAL -> "omitted";
-            case UNCONFIRMED, PROVED -> "proved";
+            case OMITTED, CONDITIONAL, UNCONFIRMED -> "omitted";
+            case PROVED -> "proved";
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.synod.cli.lsp;
 
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -11,6 +12,8 @@ final class Publisher implements AutoCloseable {
     /** Requests within this time are served together. */
     private static final int BATCH_MILLIS = 10;
     private static final int POLL_MILLIS = 1_000;
+    private static final int REST_FACTOR = 4;
+    private static final int LONGEST_REST_MILLIS = 200;
 
     private boolean due;
     private volatile boolean closed;
@@ -21,7 +24,10 @@ final class Publisher implements AutoCloseable {
                 while (!closed) {
                     awaitRequest();
                     Thread.sleep(BATCH_MILLIS);
+                    long start = System.nanoTime();
                     attempt(task);
+                    // A long proof has many marks, and sending them must not take the prover's time.
+                    Thread.sleep(Math.min(LONGEST_REST_MILLIS, REST_FACTOR * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start)));
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

@@ -167,6 +167,7 @@ final class Workspace implements AutoCloseable {
         }
         document.cancel();
         Job job = new Job(inputs);
+        job.proving = !settings.proofTime().isZero() && Inputs.isModule(inputs.document()) && sources.hasTheorems(inputs.document());
         checks.start(job, sources.copy(), document.proof, document.editedLine);
         document.job = job;
         return job;

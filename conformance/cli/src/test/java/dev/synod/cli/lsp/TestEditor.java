@@ -14,6 +14,7 @@ import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +25,12 @@ import java.util.regex.Pattern;
 /** An editor with a server in this process. It shares no code with LSP4J. */
 public final class TestEditor implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int MOST_KEPT = 100;
     private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("synod.patience", 120));
 
     private final Map<String, JsonNode> latest = new HashMap<>();
     private final Map<Path, Integer> versions = new HashMap<>();
+    private final Map<String, List<JsonNode>> published = new HashMap<>();
     private final OutputStream out;
     private final FutureTask<Boolean> server;
     private int requests;
@@ -62,7 +65,19 @@ public final class TestEditor implements AutoCloseable {
 
     private synchronized void receive(JsonNode message) {
         latest.put(message.path("method").asText("response") + message.at("/params/uri").asText(), message);
+        if (message.at("/params/diagnostics").isArray()) {
+            List<JsonNode> earlier = published.computeIfAbsent(message.at("/params/uri").asText(), uri -> new ArrayList<>());
+            // The memory of a long session is measured in this process.
+            if (earlier.size() < MOST_KEPT) {
+                earlier.add(message.at("/params/diagnostics"));
+            }
+        }
         notifyAll();
+    }
+
+    /** Returns the first lists of diagnostics that were published for a file. */
+    synchronized List<JsonNode> history(Path file) {
+        return List.copyOf(published.get(file.toUri().toString()));
     }
 
     private synchronized JsonNode await(String key, Predicate<JsonNode> test) throws InterruptedException {

@@ -3,10 +3,8 @@ package dev.synod.prove.language;
 import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
-import dev.synod.prove.backends.EarlyEnd;
 import dev.synod.prove.instance.SafetyClaim;
-import dev.synod.prove.obligations.Fact;
-import dev.synod.prove.obligations.Walk;
+import dev.synod.prove.obligations.Leaf;
 import dev.synod.prove.reports.LiveProof;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.reports.StepStatus;
@@ -21,33 +19,36 @@ import dev.synod.spec.finding.Place;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.sany.ProofReader;
+import dev.synod.tlc.TlaSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** A {@link LiveProof} that keeps its session and its proved leaves from one edit to the next. */
+/** A {@link LiveProof} that keeps the results of its leaves from one edit to the next. */
 @NullMarked
 final class IncrementalProof implements LiveProof {
-    private static final Duration BRIEF = Duration.ofSeconds(1);
-    private static final int MOST_EARLY_LEAVES = 8;
+    private static final Duration GRACE = Duration.ofSeconds(1);
     /** A session keeps every failure that it has seen, so it is replaced after so many checks. */
     private static final int SESSION_CHECKS = 100;
 
     private final Path cache;
     private final Duration limit;
     private ProofSession session = new ProofSession(true);
+    private LeafHistory history = new LeafHistory();
+    private @Nullable FailedInduction failed;
     private int checks;
+
+    /** The last failure of an automatic proof, with the lines of its modules. It is shown while the same lines are checked again. */
+    private record FailedInduction(List<String> code, Status status, List<String> lines) { }
 
     /** Takes a folder for the proofs that are found, and the time for a leaf. */
     IncrementalProof(Path cache, Duration limit) {
@@ -72,45 +73,32 @@ final class IncrementalProof implements LiveProof {
             }
             ProofProgress progress = new ProofProgress(run.root());
             Runnable changed = () -> listener.accept(progress::steps);
-            changed.run();
-            progress.stepAt(line).ifPresent(step -> tryBriefly(run, pool, step, progress, changed));
+            LeafHistory known = history.next();
+            history = known;
+            new BriefPass(run.root(), pool, progress, known, changed).run(line);
             run.root().observe((theorem, number, result) -> {
-                progress.add(run.root(), theorem, number, result, session);
-                changed.run();
+                // A search that was cancelled says nothing about the leaf.
+                if (!pool.isShutdown()) {
+                    Leaf leaf = theorem.leaves().get(number);
+                    Obligation shown = ProofProgress.obligation(run.root(), leaf, result, session);
+                    known.add(leaf, shown);
+                    progress.put(theorem, number, shown);
+                    changed.run();
+                }
             });
             CheckedProof proof = run.check();
             List<Finding> findings = new ArrayList<>(progress.end(run.root(), proof, session));
             List<StepStatus> steps = progress.steps();
             listener.accept(() -> steps);
             findings.addAll(session.findings());
-            findings.add(summary(proof.verdict() == ProofVerdict.PROVED, proof.rests()));
+            findings.add(summary(proof.verdict() == ProofVerdict.PROVED, !session.unconfirmed().isEmpty(), proof.rests()));
             return findings;
         } finally {
             pool.shutdownNow();
             // A leaf of this text must not write to the session during the next check.
             Thread.interrupted();
-            if (!pool.awaitTermination(BRIEF.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!pool.awaitTermination(GRACE.toMillis(), TimeUnit.MILLISECONDS)) {
                 session = new ProofSession(true);
-            }
-        }
-    }
-
-    /** Gives a step's leaves a short time before all others. No other step is checked yet, so the advice cites none. */
-    private void tryBriefly(ProofRun run, ExecutorService pool, Position step, ProofProgress progress, Runnable changed) {
-        ProofSession advice = new ProofSession();
-        ModuleProofs brief = new ModuleProofs(run.root().spec(), run.syntax(),
-                new ModuleProofs.Settings(cache, Collections.min(List.of(BRIEF, limit)), BRIEF.multipliedBy(2), null), pool, advice);
-        Predicate<Fact> assumed = fact -> fact.source() == null ? fact.proof().isEmpty() : fact.source().kind() != Fact.Kind.THEOREM;
-        for (Walk.Theorem theorem : brief.theorems().values()) {
-            int[] numbers = IntStream.range(0, theorem.leaves().size()).filter(i -> step.contains(theorem.leaves().get(i).position()))
-                    .limit(MOST_EARLY_LEAVES).toArray();
-            for (int number : numbers) {
-                CheckedLeaf result = ModuleProofs.result(pool.submit(
-                        () -> brief.checked(theorem.source().name(), theorem.leaves().get(number), assumed, EarlyEnd::provisional)));
-                if (result.standing() != CheckedLeaf.Standing.OPEN || brief.isRepairable(result)) {
-                    progress.add(brief, theorem, number, result, advice);
-                    changed.run();
-                }
             }
         }
     }
@@ -118,15 +106,23 @@ final class IncrementalProof implements LiveProof {
     private List<Finding> induction(Path module, ResolvedSpec spec, Consumer<Supplier<List<StepStatus>>> listener) {
         List<Place> theorems = SafetyClaim.of(spec).stream().map(SafetyClaim::position).filter(at -> at.module().equals(spec.name()))
                 .map(Position::place).distinct().toList();
-        listener.accept(() -> marked(theorems, Status.PENDING, List.of()));
+        List<String> code = spec.sources().values().stream().flatMap(text -> TlaSource.withoutComments(String.join("\n", text)).lines())
+                .map(String::stripTrailing).filter(text -> !text.isEmpty()).toList();
+        List<StepStatus> meanwhile = failed != null && failed.code().equals(code) ? marked(theorems, failed.status(), failed.lines())
+                : marked(theorems, Status.PENDING, List.of(ProofProgress.WAITING));
+        listener.accept(() -> meanwhile);
         InductionResult result = Obligations.prove(new Prover().within(limit).remembering(cache).untilFailure(), module, List.of(),
                 each -> { });
         Status status = result.isRefuted() ? Status.WRONG : !result.isProved() ? Status.OPEN
                 : result.isUnconfirmed() ? Status.UNCONFIRMED : Status.PROVED;
-        List<String> lines = result.firstFailure().map(Judgement::story).orElse(List.of("By automatic induction"));
+        List<String> lines = result.firstFailure().map(Judgement::story)
+                .orElse(List.of(status == Status.UNCONFIRMED ? ProofProgress.UNCONFIRMED : "By automatic induction"));
+        if (!Thread.currentThread().isInterrupted()) {
+            failed = result.isProved() ? null : new FailedInduction(code, status, ProofSession.withoutPositions(lines));
+        }
         listener.accept(() -> marked(theorems.isEmpty() ? List.of(Place.NONE) : theorems, status, lines));
         return Stream.of(result.findings(), Finding.each(FindingKind.CHECKER_NOTE, result.notes()),
-                List.of(summary(result.isProved(), result.rests()))).flatMap(List::stream).toList();
+                List.of(summary(result.isProved(), result.isUnconfirmed(), result.rests()))).flatMap(List::stream).toList();
     }
 
     private static List<StepStatus> marked(List<Place> theorems, Status status, List<String> lines) {
@@ -134,7 +130,10 @@ final class IncrementalProof implements LiveProof {
                 .toList();
     }
 
-    private static Finding summary(boolean proved, List<String> rests) {
+    private static Finding summary(boolean proved, boolean unconfirmed, List<String> rests) {
+        if (proved && unconfirmed) {
+            return Finding.of(FindingKind.UNCONFIRMED_PROOF, "the module is unconfirmed. It rests on: " + String.join("; ", rests));
+        }
         return !proved ? Finding.of(FindingKind.LIMITED_CHECK, "the module is not proved") : Finding.of(FindingKind.CHECKER_NOTE,
                 "the module is proved" + (rests.isEmpty() ? "" : ". It rests on: " + String.join("; ", rests)));
     }

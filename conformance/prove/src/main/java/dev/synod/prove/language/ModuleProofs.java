@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,8 @@ final class ModuleProofs {
     private final Map<Position, List<Future<CheckedLeaf>>> leaves = new ConcurrentHashMap<>();
     private final Set<Position> bySorts = ConcurrentHashMap.newKeySet();
     private final Set<String> repairable = ConcurrentHashMap.newKeySet();
+    /** The very leaves that the kernel has accepted, here or in a brief attempt. */
+    private final Set<Leaf> byKernel;
     private Observer observer = (theorem, number, result) -> { };
 
     /** Gets the result of each leaf at once, on the thread that has checked it. */
@@ -96,7 +99,21 @@ final class ModuleProofs {
         refuter = new Refuter(encoding);
         backends = new Backends(sorted, refuter, settings.cache(), settings.limit(), settings.portfolio(),
                 settings.portfolio().attempts().size() > 1);
+        byKernel = Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
         Walk.theorems(spec).forEach(theorem -> theorems.put(theorem.source().position(), theorem));
+    }
+
+    /** Prepares brief attempts at the same leaves. They leave out the sorted encoding, whose cached result would end the full search. */
+    ModuleProofs(ModuleProofs full, Duration limit, Duration diagnosis, ProofSession advice) {
+        session = advice;
+        spec = full.spec;
+        pool = full.pool;
+        sorted = full.sorted;
+        refuter = full.refuter;
+        settings = new Settings(full.settings.cache(), Collections.min(List.of(limit, full.settings.limit())), diagnosis, null,
+                Backends.Portfolio.KERNEL);
+        backends = new Backends(sorted, refuter, settings.cache(), settings.limit(), settings.portfolio(), true);
+        byKernel = full.byKernel;
     }
 
     /** Returns the theorems by the positions of their statements. */
@@ -184,6 +201,8 @@ final class ModuleProofs {
         try {
             if (!leaf.obstacle().isEmpty()) {
                 return result.apply(leaf.omitted() ? Standing.OMITTED : Standing.UNCHECKED, diagnosis.obstacle(leaf.obstacle()));
+            } else if (byKernel.contains(leaf)) {
+                return result.apply(Standing.PROVED, List.of());
             }
             // An unnamed theorem is called by its line, which an edit may change.
             String key = theorem.replaceFirst(":\\d+$", "") + leaf.step();
@@ -202,6 +221,8 @@ final class ModuleProofs {
                 return result.apply(failed(leaf, failure), failure.lines());
             } else if (basis == Backends.Basis.SORTED) {
                 bySorts.add(leaf.position());
+            } else {
+                byKernel.add(leaf);
             }
             return result.apply(Standing.PROVED, List.of());
         } catch (UnsupportedException e) {

@@ -22,11 +22,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Collects the results of a module's leaves as they arrive, and arranges them by steps. */
 @NullMarked
 final class ProofProgress {
+    static final String WAITING = "Not yet proved: waiting for the prover";
+    static final String UNCONFIRMED = "It rests on the sorted encoding, which the kernel has not confirmed";
+    private static final String SEARCHING = "Not yet proved: a brief search has failed, and a longer one follows";
+
     private final ResolvedSpec spec;
     private final List<Walk.Theorem> theorems;
     private final Map<Key, Obligation> results = new LinkedHashMap<>();
@@ -39,7 +44,7 @@ final class ProofProgress {
         theorems = List.copyOf(module.theorems().values());
         for (Walk.Theorem theorem : theorems) {
             for (int i = -1; i < theorem.leaves().size(); i++) {
-                put(key(theorem, i), Status.PENDING, List.of());
+                put(key(theorem, i), Status.PENDING, i < 0 ? List.of() : List.of(WAITING));
             }
         }
     }
@@ -54,12 +59,26 @@ final class ProofProgress {
     }
 
     /** Notes the result of a theorem's leaf. */
-    synchronized void add(ModuleProofs module, Walk.Theorem theorem, int number, CheckedLeaf result, ProofSession session) {
-        Leaf leaf = theorem.leaves().get(number);
+    synchronized void put(Walk.Theorem theorem, int number, Obligation result) {
+        results.put(key(theorem, number), result);
+    }
+
+    /** Returns what is shown of a leaf's result. */
+    static Obligation obligation(ModuleProofs module, Leaf leaf, CheckedLeaf result, ProofSession session) {
         Status status = module.isProvedBySorts(leaf) && result.standing() == CheckedLeaf.Standing.PROVED ? Status.UNCONFIRMED
                 : Status.valueOf(result.standing().name());
-        results.put(key(theorem, number), new Obligation(leaf.position().place(), status,
-                result.story().isEmpty() ? module.obligation(leaf) : result.story(), session.edit(result.place())));
+        List<String> lines = result.story().isEmpty() ? module.obligation(leaf) : result.story();
+        return new Obligation(leaf.position().place(), status, status == Status.UNCONFIRMED ? headed(UNCONFIRMED, lines) : lines,
+                session.edit(result.place()));
+    }
+
+    /** Returns what is shown of a leaf that a brief attempt has left open. */
+    static Obligation searching(ModuleProofs module, Leaf leaf) {
+        return new Obligation(leaf.position().place(), Status.SEARCHING, headed(SEARCHING, module.obligation(leaf)), Optional.empty());
+    }
+
+    private static List<String> headed(String first, List<String> rest) {
+        return Stream.concat(Stream.of(first), rest.stream()).toList();
     }
 
     /** Notes the final results, and returns the failures that belong to no theorem. */
@@ -71,7 +90,7 @@ final class ProofProgress {
             CheckedTheorem result = proof.theorems().get(t);
             int count = theorem.leaves().size();
             IntStream.range(0, count).filter(i -> !result.leaves().get(i).story().isEmpty())
-                    .forEach(i -> add(module, theorem, i, result.leaves().get(i), session));
+                    .forEach(i -> put(theorem, i, obligation(module, theorem.leaves().get(i), result.leaves().get(i), session)));
             Key whole = key(theorem, -1);
             if (result.leaves().size() > count) {
                 put(whole, Status.UNCHECKED, result.leaves().get(count).story());
@@ -81,7 +100,7 @@ final class ProofProgress {
                 put(whole, Status.CONDITIONAL, List.of("It relies on unproved statements: "
                         + result.upTo().stream().sorted().collect(Collectors.joining(", "))));
             } else if (session.isUnconfirmed(result.name())) {
-                put(whole, Status.UNCONFIRMED, List.of("It rests on the sorted encoding, which the kernel has not confirmed"));
+                put(whole, Status.UNCONFIRMED, List.of(UNCONFIRMED));
             } else {
                 results.remove(whole);
             }

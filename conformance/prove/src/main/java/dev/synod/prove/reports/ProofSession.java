@@ -104,9 +104,14 @@ public final class ProofSession {
         if (!repeated) {
             return;
         }
-        List<String> lines = report.lines().stream().map(line -> line.replaceAll(" \\([\\w.]+:\\d+:\\d+\\)", "")).toList();
+        List<String> lines = withoutPositions(report.lines());
         failures.computeIfAbsent(step, key -> new ConcurrentHashMap<>())
                 .put(leaf.signature(), new Diagnosis.Result(report.refuted(), lines, report.repair()));
+    }
+
+    /** Returns the lines of a report without the positions that an edit may move. */
+    public static List<String> withoutPositions(List<String> lines) {
+        return lines.stream().map(line -> line.replaceAll(" \\([\\w.]+:\\d+:\\d+\\)", "")).toList();
     }
 
     /** Adds findings about the module. */

@@ -15,8 +15,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record StepStatus(Place place, Status status, List<Obligation> obligations, List<StepStatus> steps) {
-    /** The statuses, the worst first. A conditional theorem is proved from something that is not. */
-    public enum Status { WRONG, OPEN, UNCHECKED, PENDING, MISSING, OMITTED, CONDITIONAL, UNCONFIRMED, PROVED }
+    /**
+     * The statuses, the worst first. A leaf is pending until it is tried, and searching once a brief attempt has failed. A conditional
+     * theorem is proved from something that is not.
+     */
+    public enum Status { WRONG, OPEN, UNCHECKED, SEARCHING, PENDING, MISSING, OMITTED, CONDITIONAL, UNCONFIRMED, PROVED }
 
     /** What a step has to show, with the counterexample or advice, and an edit with which it follows. */
     public record Obligation(Place place, Status status, List<String> lines, Optional<Addition.Edit> fix) { }

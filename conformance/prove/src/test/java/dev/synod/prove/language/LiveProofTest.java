@@ -2,19 +2,96 @@ package dev.synod.prove.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.prove.reports.LiveProof;
 import dev.synod.prove.reports.StepStatus;
 import dev.synod.prove.reports.StepStatus.Status;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.sany.ProofReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LiveProofTest {
+    private static final String BASE = "---- MODULE Base ----\nEXTENDS Naturals\nMost == 3\n====\n";
+    private static final String PROOF = """
+            ---- MODULE P ----
+            EXTENDS Base
+            CONSTANT c
+            ASSUME A == c \\in 2..3
+            Least == 2
+            THEOREM c \\in Least..Most
+            <1>1. c \\in {2, 3} BY A
+            <1>2. c \\in Least..Most BY <1>1 DEF Least, Most
+            <1> QED BY <1>2
+            ====
+            """;
+
+    @TempDir
+    private Path project;
+    private LiveProof live;
+
+    @BeforeEach
+    void start() {
+        live = ProofChecker.live(project.resolve("cache"), Duration.ofSeconds(10));
+    }
+
+    /** Returns the steps of the theorem at each change. The edit is said to be in the first line. */
+    private List<List<StepStatus>> check(String proof, String base) throws Exception {
+        Files.writeString(project.resolve("Base.tla"), base);
+        Path module = Files.writeString(project.resolve("P.tla"), proof);
+        List<List<StepStatus>> seen = new CopyOnWriteArrayList<>();
+        live.check(module, ProofReader.read(module, List.of()), 1, steps -> seen.add(steps.get().get(0).steps()));
+        return seen;
+    }
+
+    @Test
+    @Tag("sweep")
+    void anUnchangedFailureIsShownAtOnceWhereItHasMoved() throws Exception {
+        String failing = PROOF.replace(", Most", "");
+        check(failing, BASE);
+        assertThat(check(failing.replace("THEOREM", "\\* A comment.\nTHEOREM"), BASE)).isNotEmpty().allSatisfy(steps -> {
+            assertThat(steps.get(1).status()).isEqualTo(Status.OPEN);
+            assertThat(steps.get(1).obligations().get(0).fix().orElseThrow().range().line()).isEqualTo(9);
+        });
+        assertThat(check(PROOF, BASE)).map(steps -> steps.get(1).status()).doesNotContain(Status.OPEN).endsWith(Status.PROVED);
+    }
+
+    @Test
+    @Tag("sweep")
+    void anUnconfirmedModuleIsNotCalledProved() throws Exception {
+        Path module = Files.writeString(project.resolve("P.tla"),
+                "---- MODULE P ----\nEXTENDS Integers, Bags\nLEMMA CopiesIn(1, SetToBag({2})) = 0 OBVIOUS\n====");
+        assertThat(ProofChecker.live(project.resolve("cache"), Duration.ofSeconds(2))
+                .check(module, ProofReader.read(module, List.of()), 0, steps -> { }))
+                .map(Finding::kind).containsExactly(FindingKind.UNCONFIRMED_PROOF);
+    }
+
+    @ParameterizedTest
+    @Tag("sweep")
+    @CsvSource(delimiter = '|', textBlock = """
+            Least == 2 | Least == 3 | 1
+            Most == 3  | Most == 2  | 1
+            2..3       | 2..4       | 0
+            {2, 3}     | {2, 3, 4}  | 1
+            BY A       | OBVIOUS    | 0
+            """)
+    void noSuccessSurvivesAChangeOfItsObligation(String before, String after, int step) throws Exception {
+        assertThat(check(PROOF, BASE)).map(steps -> steps.get(step).status()).endsWith(Status.PROVED);
+        List<List<StepStatus>> seen = check(PROOF.replace(before, after), BASE.replace(before, after));
+        assertThat(seen).map(steps -> steps.get(step).status()).doesNotContain(Status.PROVED).endsWith(Status.WRONG);
+        assertThat(seen).as("the changed leaf is tried before the unchanged ones")
+                .anyMatch(steps -> steps.get(step).status() == Status.SEARCHING && steps.get(2).status() == Status.PENDING);
+    }
+
     @Test
     @Tag("sweep")
     void theEditedStepComesFirstAndTheTheoremLast(@TempDir Path folder) throws Exception {

@@ -121,6 +121,11 @@ public final class Sources {
         return index;
     }
 
+    /** Returns whether a module states a theorem, even if it does not parse. */
+    public boolean hasTheorems(Path module) {
+        return index(module).hasTheorems();
+    }
+
     /** Returns the folders that are searched for the imports of a module. */
     public List<Path> folders(Path module) {
         return Stream.concat(Stream.ofNullable(module.getParent()),
