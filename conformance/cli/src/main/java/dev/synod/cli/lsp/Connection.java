@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.lsp4j.jsonrpc.MessageIssueException;
@@ -20,8 +21,10 @@ import org.eclipse.lsp4j.jsonrpc.json.MessageJsonHandler;
 import org.eclipse.lsp4j.jsonrpc.json.StreamMessageConsumer;
 import org.eclipse.lsp4j.jsonrpc.messages.Message;
 import org.eclipse.lsp4j.jsonrpc.messages.MessageIssue;
+import org.eclipse.lsp4j.jsonrpc.messages.RequestMessage;
 import org.eclipse.lsp4j.jsonrpc.messages.ResponseError;
 import org.eclipse.lsp4j.jsonrpc.messages.ResponseErrorCode;
+import org.eclipse.lsp4j.jsonrpc.messages.ResponseMessage;
 import org.eclipse.lsp4j.jsonrpc.services.ServiceEndpoints;
 import org.eclipse.lsp4j.jsonrpc.validation.ReflectiveMessageValidator;
 import org.jspecify.annotations.NullMarked;
@@ -35,6 +38,8 @@ final class Connection {
     final Editor editor;
     private final InputStream in;
     private final MessageJsonHandler json;
+    private final StreamMessageConsumer output;
+    private final Lifecycle lifecycle;
     private final RemoteEndpoint endpoint;
 
     /** Takes an object whose annotated methods handle the messages. */
@@ -43,7 +48,9 @@ final class Connection {
         Map<String, JsonRpcMethod> methods = new HashMap<>(ServiceEndpoints.getSupportedMethods(Editor.class));
         methods.putAll(ServiceEndpoints.getSupportedMethods(service.getClass()));
         json = new MessageJsonHandler(methods);
-        endpoint = new RemoteEndpoint(new StreamMessageConsumer(out, json), ServiceEndpoints.toEndpoint(service), Connection::error);
+        output = new StreamMessageConsumer(out, json);
+        lifecycle = new Lifecycle(service);
+        endpoint = new RemoteEndpoint(output, lifecycle, Connection::error);
         json.setMethodProvider(endpoint);
         editor = ServiceEndpoints.toServiceObject(endpoint, Editor.class);
     }
@@ -69,13 +76,32 @@ final class Connection {
     private void handle(String body) {
         try {
             Message message = json.parseMessage(withParamsLast(body));
-            new ReflectiveMessageValidator(endpoint).consume(Objects.requireNonNull(message, "it is empty"));
+            if (!refuse(Objects.requireNonNull(message, "it is empty"))) {
+                new ReflectiveMessageValidator(endpoint).consume(message);
+            }
         } catch (MessageIssueException e) {
-            endpoint.handle(e.getRpcMessage(), e.getIssues().stream().map(issue -> new MessageIssue(issue.getText(), issue.getIssueCode()))
-                    .toList());
+            if (!refuse(e.getRpcMessage())) {
+                endpoint.handle(e.getRpcMessage(),
+                        e.getIssues().stream().map(issue -> new MessageIssue(issue.getText(), issue.getIssueCode())).toList());
+            }
         } catch (RuntimeException | StackOverflowError e) {
             System.err.println("synod lsp: skipped a malformed message: " + error(e).getMessage().lines().findFirst().orElse(""));
         }
+    }
+
+    /** Answers a request that the protocol does not allow now, and returns whether the message is one. */
+    private boolean refuse(Message message) {
+        if (!(message instanceof RequestMessage request)) {
+            return false;
+        }
+        Optional<ResponseError> refusal = lifecycle.refusal(request.getMethod());
+        refusal.ifPresent(error -> {
+            ResponseMessage response = new ResponseMessage();
+            response.setRawId(request.getRawId());
+            response.setError(error);
+            output.consume(response);
+        });
+        return refusal.isPresent();
     }
 
     /** LSP4J stops at malformed parameters, and cannot answer if the request's id comes after them. */

@@ -4,7 +4,6 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
-import org.eclipse.lsp4j.jsonrpc.services.GenericEndpoint;
 import org.jspecify.annotations.NullMarked;
 
 /** Prints LSP4J's complaints on standard error, in one line each. */
@@ -12,7 +11,6 @@ import org.jspecify.annotations.NullMarked;
 final class ProtocolLog extends Handler {
     /** A logger loses its settings unless it is referred to. */
     private static final Logger ALL = Logger.getLogger("org.eclipse.lsp4j");
-    private static final Logger UNHANDLED = Logger.getLogger(GenericEndpoint.class.getName());
 
     private ProtocolLog() {
     }
@@ -22,8 +20,6 @@ final class ProtocolLog extends Handler {
             ALL.setUseParentHandlers(false);
             ALL.setLevel(Level.WARNING);
             ALL.addHandler(new ProtocolLog());
-            // Editors send notifications that need no action, such as that of a save.
-            UNHANDLED.setLevel(Level.OFF);
         }
     }
 

@@ -106,6 +106,7 @@ public final class Server {
     @JsonRequest("shutdown")
     public CompletableFuture<Object> shutdown() {
         shutDown = true;
+        workspace.close();
         return CompletableFuture.completedFuture(null);
     }
 

@@ -3,6 +3,11 @@ package dev.synod.cli.lsp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.prove.reports.StepStatus;
+import dev.synod.prove.reports.StepStatus.Obligation;
+import dev.synod.prove.reports.StepStatus.Status;
+import dev.synod.spec.editing.Sources;
+import dev.synod.spec.finding.Place;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -12,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -223,6 +229,38 @@ class ServerTest {
         assertThat(editor.ask("definition", base, 999, -4)).isEmpty();
         editor.type(module, COUNTER);
         editor.diagnostics(module, ": ok");
+    }
+
+    @Test
+    void requestsOutOfTurnGetTheErrorsOfTheProtocol() throws Exception {
+        assertThat(List.of(errorOf("unknown"), errorOf("$/unknown"), errorOf("exit"))).containsOnly(-32601);
+        assertThat(errorOf("initialize")).isEqualTo(-32600);
+        assertThat(editor.request("shutdown", null).has("error")).isFalse();
+        assertThat(List.of(errorOf("unknown"), errorOf("textDocument/hover"), errorOf("shutdown"))).containsOnly(-32600);
+        assertThat(new Lifecycle(new Object()).refusal("shutdown").orElseThrow().getCode()).isEqualTo(-32002);
+    }
+
+    private int errorOf(String method) throws Exception {
+        return editor.request(method, Map.of()).at("/error/code").asInt();
+    }
+
+    @Test
+    @Tag("sweep")
+    void aFailingProofNeverLooksClean() throws Exception {
+        statuses(PROOF, "is not proved");
+        statuses(PROOF.replace("THEOREM T", "\\* A comment.\nTHEOREM T"), "is not proved");
+        assertThat(editor.history(proof)).isNotEmpty().noneMatch(JsonNode::isEmpty);
+    }
+
+    @Test
+    void waitingAndUnconfirmedStepsAreMarkedForEveryClient() {
+        Job job = new Job(Inputs.of(new Sources(folder.resolveSibling("unpacked")), base));
+        for (Status status : List.of(Status.PENDING, Status.SEARCHING, Status.UNCONFIRMED)) {
+            Obligation leaf = new Obligation(Place.NONE, status, List.of("why"), Optional.empty());
+            job.proofs = () -> List.of(StepStatus.of(Place.NONE, List.of(leaf), List.of()));
+            assertThat(Diagnostics.of(leaf, job.lines(base))).isPresent();
+            assertThat(ProofMessages.markers(job).get(0)).doesNotContainValue("proved");
+        }
     }
 
     private List<String> statuses(String text, String summary) throws Exception {
