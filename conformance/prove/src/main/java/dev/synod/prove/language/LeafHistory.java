@@ -33,8 +33,8 @@ final class LeafHistory {
     record Entry(Status status, List<String> lines, Optional<Addition> repair, long context) { }
 
     private final Map<Long, Entry> entries;
-    private final Map<Term, Long> hashes = new IdentityHashMap<>();
-    private final Map<Leaf, Long> keys = new IdentityHashMap<>();
+    private final IdentityHashMap<Term, Long> hashes = new IdentityHashMap<>();
+    private final IdentityHashMap<Leaf, Long> keys = new IdentityHashMap<>();
 
     LeafHistory() {
         this(Map.of());
