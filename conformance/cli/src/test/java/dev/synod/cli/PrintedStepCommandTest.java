@@ -171,6 +171,26 @@ class PrintedStepCommandTest {
         assertThat(browser.all(".pluscal .line.here")).hasSize(2);
     }
 
+    @Test
+    void aDisabledPlusCalStepHasItsAwait() throws IOException {
+        run("translate", Files.writeString(folder.resolve("Lock.tla"), """
+                ---- MODULE Lock ----
+                (* --algorithm Lock {
+                  variables held = FALSE;
+                  macro lock() {
+                    await ~held; held := TRUE }
+                  process (worker \\in {1, 2}) {
+                    enter: lock() }
+                } *)
+                ====
+                """));
+        follow(check("Lock", "SPECIFICATION Spec"), "");
+        browser.click("[data-action=enter]");
+        browser.until("it says why", page -> !page.all(".pluscal-rule").isEmpty());
+        assertThat(browser.text(".obstacle .rule")).isEqualTo("await ~held");
+        assertThat(browser.text(".pluscal-rule .where")).endsWith("Lock.tla:5:11 (label enter, process worker)");
+    }
+
     /** Validates a trace in which x takes some values. */
     private String replay(String ending, List<Integer> values, String... options) throws IOException {
         StringBuilder trace = new StringBuilder("{'format':'synod-trace/1','spec':'Count','constants':{},'observed':[],'shared':['x'],"
