@@ -15,11 +15,13 @@ import dev.synod.spec.config.Token;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.pluscal.TranslationAcceptance;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.sany.ModuleFiles;
 import dev.synod.spec.sany.ParserErrors;
 import dev.synod.spec.sany.ProofReader;
+import dev.synod.spec.sany.Remedies;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
@@ -51,7 +53,8 @@ public final class StaticCheck {
         List<Finding> found = new ArrayList<>(parsed.findings());
         for (Finding each : parsed.findings()) {
             if (each.kind() == FindingKind.STALE_TRANSLATION || each.kind() == FindingKind.UNTRANSLATED_ALGORITHM) {
-                found.addAll(ModuleChecks.algorithm(module.resolveSibling(Path.of(each.place().file()).getFileName())));
+                Path file = module.resolveSibling(Path.of(each.place().file()).getFileName());
+                ModuleChecks.algorithm(file).forEach(error -> found.add(Remedies.added(error, file)));
             }
         }
         return new Result(found, parsed.proofs());
@@ -89,8 +92,9 @@ public final class StaticCheck {
             ModuleSource source = ModuleSource.of(module, library);
             ModelChecks checks = ModelLoader.check(source, LoadRequest.of(Tool.MODEL_CHECKING, Configuration.read(config)));
             ResolvedSpec spec = source.root().spec();
-            return Stream.of(checks.findings(), ModuleChecks.of(spec, module, library, checks.formulas().hasLiveness()))
-                    .flatMap(List::stream).distinct().toList();
+            List<Finding> ofModules = TranslationAcceptance.applied(TranslationAcceptance.in(config.toString(), text),
+                    ModuleChecks.of(spec, module, library, checks.formulas().hasLiveness()));
+            return Stream.concat(checks.findings().stream(), ofModules.stream()).distinct().toList();
         } catch (RefusedException | ResolutionException | UnusableInputException | EvalException e) {
             return errors(e, Finding.of(FindingKind.SEMANTIC_ERROR, Place.of(config.toString()), Evaluation.message(e).strip(), ""));
         }

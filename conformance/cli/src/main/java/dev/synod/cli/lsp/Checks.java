@@ -1,7 +1,6 @@
 package dev.synod.cli.lsp;
 
 import dev.synod.checker.StaticCheck;
-import dev.synod.prove.modules.ProofFiles;
 import dev.synod.prove.reports.LiveProof;
 import dev.synod.prove.search.Search;
 import dev.synod.spec.editing.Snapshot;
@@ -9,7 +8,6 @@ import dev.synod.spec.editing.Sources;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.sany.ProofReader;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
@@ -59,8 +57,8 @@ final class Checks implements AutoCloseable {
     /** Starts a job, given sources of its own and the line to prove first. */
     void start(Job job, Sources sources, LiveProof proof, int line) {
         // The parser is never interrupted, because it has static state.
-        parser.execute(() -> run(job, copies -> {
-            if (!Inputs.isModule(job.inputs.document()) || parse(job, copies, proof, line)) {
+        parser.execute(() -> attempt(job, () -> {
+            if (!Inputs.isModule(job.inputs.document()) || parse(job, sources, proof, line)) {
                 job.schedule(searcher, settings.pause(),
                         () -> attempt(job, () -> ModelChecks.run(job, sources, settings.modelTime(), changed)));
             }
@@ -68,11 +66,10 @@ final class Checks implements AutoCloseable {
     }
 
     /** Checks a module's text, and returns whether it has no error. Then its proofs are checked next. */
-    private boolean parse(Job job, Snapshot copies, LiveProof proof, int line) throws IOException {
-        Path module = copies.copy(job.inputs.document());
-        boolean hasProofs = ProofFiles.provesOwnTheorems(module, job.inputs.folders());
-        StaticCheck.Result parsed = StaticCheck.module(module, hasProofs, job.inputs.folders());
-        boolean valid = add(job, copies, parsed.findings());
+    private boolean parse(Job job, Sources sources, LiveProof proof, int line) throws IOException {
+        StaticCheck.Result parsed = TextCheck.run(job, sources);
+        job.findings.addAll(parsed.findings());
+        boolean valid = parsed.findings().stream().noneMatch(Finding::refuses);
         job.proving = valid && parsed.proofs().isPresent() && !settings.proofTime().isZero();
         changed.run();
         if (!valid) {
@@ -99,12 +96,10 @@ final class Checks implements AutoCloseable {
         return findings.stream().map(found -> copies.restored(found, job.inputs.document())).toList();
     }
 
-    /** Adds findings, and returns whether none is an error. */
-    private boolean add(Job job, Snapshot copies, List<Finding> findings) {
+    private void add(Job job, Snapshot copies, List<Finding> findings) {
         if (job.findings.addAll(restored(job, copies, findings))) {
             changed.run();
         }
-        return findings.stream().noneMatch(Finding::refuses);
     }
 
     private void run(Job job, Stage stage) {

@@ -7,6 +7,7 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
 import dev.synod.spec.finding.Severity;
+import dev.synod.spec.pluscal.Renewal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,8 @@ final class Job {
     final Inputs inputs;
     final List<Finding> findings = new CopyOnWriteArrayList<>();
     volatile @Nullable ProjectFiles project;
+    /** The edit that writes the translation which the document lacks. */
+    volatile @Nullable Renewal renewal;
     volatile List<ModelResult> models = List.of();
     /** The results of the models as they were before their inputs were last compared. Only these may be shown. */
     List<ModelResult> currentModels = List.of();

@@ -10,6 +10,7 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
 import dev.synod.spec.finding.Severity;
+import dev.synod.spec.pluscal.PlusCalModule;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckListener;
@@ -54,6 +55,7 @@ final class ModelChecks {
     private static final Set<FindingKind> CERTAIN = Set.of(FindingKind.SYNTAX_ERROR, FindingKind.UNDEFINED_NAME,
             FindingKind.INVALID_OVERRIDE);
 
+    private final ProjectFiles files;
     private final Overlay overlay;
     private final Path document;
     private final Duration time;
@@ -62,7 +64,8 @@ final class ModelChecks {
     private final List<ModelResult> results = new ArrayList<>();
     private final Map<Found, CheckedModel> passed = new LinkedHashMap<>();
 
-    private ModelChecks(Overlay overlay, Path document, Duration time) {
+    private ModelChecks(ProjectFiles files, Overlay overlay, Path document, Duration time) {
+        this.files = files;
         this.overlay = overlay;
         this.document = document;
         this.time = time;
@@ -83,7 +86,7 @@ final class ModelChecks {
             }
             try {
                 List<Found> models = new DocumentModels(sources, files, overlay, document).find();
-                new ModelChecks(overlay, document, time).run(models, results -> {
+                new ModelChecks(files, overlay, document, time).run(models, results -> {
                     job.models = results;
                     changed.run();
                 });
@@ -102,12 +105,14 @@ final class ModelChecks {
             if (models.size() > 1) {
                 show.accept(Stream.concat(results.stream(), Stream.of(waiting(waiting))).toList());
             }
+            translate(found);
             check(found);
             if (!passed.containsKey(found)) {
                 waiting.remove(found);
             }
         }
         for (Map.Entry<Found, CheckedModel> pass : passed.entrySet()) {
+            translate(pass.getKey());
             List<Finding> warnings = new ArrayList<>(warnings(pass.getKey(), pass.getValue()));
             // Another model may need an acceptance that those which were checked do not.
             warnings.removeIf(each -> each.kind() == FindingKind.ACCEPTED_FINDING || each.kind() == FindingKind.OBSOLETE_ACCEPTANCE
@@ -126,7 +131,21 @@ final class ModelChecks {
     }
 
     private ModelMarks marks(Found found) {
-        return new ModelMarks(found, overlay, document);
+        return new ModelMarks(found, overlay, document, translations(found));
+    }
+
+    /** One model may accept a translation that is stale for another. The Toolbox's copies are not the user's to edit. */
+    private Translations translations(Found found) {
+        Map<Path, String> algorithms = new LinkedHashMap<>();
+        found.originals().values().stream().filter(file -> !file.toString().contains(".toolbox"))
+                .filter(file -> PlusCalModule.of(files.use(file)).isPresent()).forEach(file -> algorithms.put(file, files.use(file)));
+        return new Translations(algorithms, module -> List.of(found.model().config().text()));
+    }
+
+    private void translate(Found found) throws IOException {
+        for (Map.Entry<Path, String> module : translations(found).texts.entrySet()) {
+            overlay.put(module.getKey(), module.getValue());
+        }
     }
 
     private void check(Found found) throws IOException, InterruptedException {

@@ -37,8 +37,10 @@ final class ModelMarks {
     private final Model model;
     private final Overlay overlay;
     private final Path document;
+    private final Translations translations;
 
-    ModelMarks(DocumentModels.Found found, Overlay overlay, Path document) {
+    ModelMarks(DocumentModels.Found found, Overlay overlay, Path document, Translations translations) {
+        this.translations = translations;
         this.found = found;
         this.overlay = overlay;
         this.document = document;
@@ -65,11 +67,11 @@ final class ModelMarks {
     ModelResult undecided(String why, List<Finding> findings) {
         Finding verdict = new Finding(FindingKind.LIMITED_CHECK, Severity.WARNING, Place.NONE, model.name() + ": result unknown, " + why,
                 "Run " + command());
-        return new ModelResult(restored(verdict), restored(findings));
+        return new ModelResult(restored(verdict), beside(findings));
     }
 
     ModelResult note(FindingKind kind, String text, List<Finding> findings) {
-        return new ModelResult(restored(Finding.of(kind, model.name() + ": " + text)), restored(findings));
+        return new ModelResult(restored(Finding.of(kind, model.name() + ": " + text)), beside(findings));
     }
 
     private ModelResult passed(CheckedModel report, List<Finding> findings) {
@@ -82,7 +84,9 @@ final class ModelMarks {
         }
         String notes = Stream.concat(ModelExtras.pairing(model).stream(), report.notes().stream()).distinct()
                 .filter(note -> !Finding.texts(findings).contains(note.toString())).map(note -> "\n" + note).collect(Collectors.joining());
-        return note(FindingKind.CHECKER_NOTE, report.verdict().label() + " (" + result + ")" + notes, findings);
+        String verdict = translations.renewals.isEmpty() ? report.verdict().label() + " (" + result + ")"
+                : "the algorithm passes (" + result + "), but the build fails until its translation is written";
+        return note(FindingKind.CHECKER_NOTE, verdict + notes, findings);
     }
 
     /** Returns whether a pinned count differs that depends on TLC's order of search. A build with TLC may fail for it. */
@@ -100,13 +104,13 @@ final class ModelMarks {
         // The log is deleted with the overlay.
         report.log().ifPresent(log -> lines.remove(Rows.row("log", Words.path(log))));
         String text = String.join("\n", lines);
-        Place place = Stream.of(causes(report).map(Finding::place), report.result().flatMap(ModelMarks::location).stream(),
+        Place place = Stream.of(causes(report).map(Finding::place), report.errorLocation().map(at -> place(report, at)).stream(),
                         report.findings().stream().filter(each -> each.refuses() || each.kind() == FindingKind.PROPERTY_COMMENT)
                                 .map(Finding::place))
                 .flatMap(places -> places).filter(at -> at.line() > 0).findFirst().orElse(Place.NONE);
         List<Finding> errors = findings.stream().filter(Finding::refuses).toList();
         if (states.isEmpty() && !errors.isEmpty()) {
-            return new ModelResult(restored(errors.get(0)), restored(findings));
+            return new ModelResult(restored(errors.get(0)), beside(findings));
         }
         FindingKind kind = states.isEmpty() ? FindingKind.CHECKER_NOTE : FindingKind.COUNTEREXAMPLE;
         if (report.result().orElse(null) instanceof CheckResult.AssumptionFailed) {
@@ -116,10 +120,10 @@ final class ModelMarks {
         } else if (ModelDiagnostic.onlyCountsDiffer(report)) {
             kind = FindingKind.CHANGED_COUNTS;
         }
-        List<Finding> steps = states.stream().skip(Math.max(0, states.size() - MOST_STEPS)).map(ModelMarks::step).toList();
+        List<Finding> steps = states.stream().skip(Math.max(0, states.size() - MOST_STEPS)).map(state -> step(report, state)).toList();
         Optional<ModelResult.Counterexample> counterexample = states.isEmpty() ? Optional.empty() : Optional.of(
                 new ModelResult.Counterexample(report, ModuleScan.texts(model.module(), found.library()), model.config().text()));
-        return new ModelResult(restored(new Finding(kind, Severity.ERROR, place, text, "")), restored(steps), restored(findings),
+        return new ModelResult(restored(new Finding(kind, Severity.ERROR, place, text, "")), restored(steps), beside(findings),
                 counterexample);
     }
 
@@ -135,24 +139,24 @@ final class ModelMarks {
         return report.notes().stream().filter(note -> note.kind() == FindingKind.CAUSE);
     }
 
-    private static Optional<Place> location(CheckResult result) {
-        if (result instanceof CheckResult.AssumptionFailed failed) {
-            return failed.location().map(ModelMarks::place);
-        }
-        return result instanceof CheckResult.SpecError error ? error.location().map(ModelMarks::place) : Optional.empty();
+    private static Finding step(CheckedModel report, State state) {
+        String inPlusCal = state.location().filter(at -> !report.source(at).equals(at)).map(at -> "  " + report.describe(at)).orElse("");
+        return Finding.of(FindingKind.COUNTEREXAMPLE, state.location().map(at -> place(report, at)).orElse(Place.NONE),
+                state.number() + " " + state.action() + inPlusCal, "");
     }
 
-    private static Finding step(State state) {
-        return Finding.of(FindingKind.COUNTEREXAMPLE, state.location().map(ModelMarks::place).orElse(Place.NONE),
-                state.number() + " " + state.action(), "");
-    }
-
-    private static Place place(Location at) {
+    private static Place place(CheckedModel report, Location reported) {
+        Location at = report.source(reported);
         return new Place(at.module() + ".tla", at.beginLine(), at.beginColumn(), new Place.End(at.endLine(), at.endColumn()));
     }
 
     private String command() {
         return "synod check " + Words.shell(Words.path(overlay.original(model.config().source())));
+    }
+
+    /** Returns what is shown beside a verdict. */
+    private List<Finding> beside(List<Finding> findings) {
+        return Stream.concat(restored(findings).stream(), translations.warnings(document).stream()).toList();
     }
 
     private List<Finding> restored(List<Finding> findings) {
@@ -164,9 +168,10 @@ final class ModelMarks {
         Place at = finding.place();
         Path file = found.originals().get(new File(at.file()).getName());
         boolean written = file != null && (Inputs.isModule(file) || model.config().written().isEmpty());
-        Place place = written ? new Place(String.valueOf(file), at.line(), at.column(), at.end()) : Place.of(document.toString());
+        Place place = written ? new Place(String.valueOf(file), at.line(), at.column(), at.end(), at.pluscal())
+                : Place.of(document.toString());
         Path folder = document.resolveSibling("");
-        return new Finding(finding.kind(), finding.severity(), place, overlay.restored(finding.message(), folder),
-                overlay.restored(finding.remedy(), folder));
+        return translations.restored(new Finding(finding.kind(), finding.severity(), place, overlay.restored(finding.message(), folder),
+                overlay.restored(finding.remedy(), folder)));
     }
 }

@@ -126,6 +126,14 @@ final class ProjectFiles {
         return texts;
     }
 
+    /** Returns the texts of the configurations that may belong to a module, and makes the results depend on them. */
+    List<String> configurations(Path module) {
+        return texts.keySet().stream().filter(file -> file.toString().endsWith(".cfg")).filter(config -> {
+            Path named = config.resolveSibling(config.getFileName().toString().replaceFirst("cfg$", "tla"));
+            return !sources.exists(named) || sources.closure(named).containsKey(module);
+        }).sorted().map(this::use).toList();
+    }
+
     /** Returns the folders that were read. */
     Set<Path> folders() {
         return listings.keySet();

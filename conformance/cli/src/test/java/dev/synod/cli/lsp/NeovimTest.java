@@ -47,6 +47,14 @@ class NeovimTest {
             await('DEF Most')
             vim.lsp.util.apply_workspace_edit(ask('codeAction', 3, 0)[1].edit, 'utf-16')
             await('is proved')
+            vim.cmd('hide edit Counter.tla')
+            await('Correct is false')
+            vim.fn.setline(12, '  Inc: count := cuont + 1;')
+            await('Unknown operator')
+            vim.fn.setline(12, '  Inc: count := count + 1;')
+            await('the build fails until')
+            vim.lsp.util.apply_workspace_edit(ask('codeAction', 11, 0)[1].edit, 'utf-16')
+            await('Counter: ok')
             """;
 
     @Test
@@ -62,7 +70,8 @@ class NeovimTest {
                 "nvim is not on the PATH");
         Path project = Files.createDirectory(home.resolve("my specs"));
         for (Map.Entry<String, String> file : Map.of("M.tla", ServerTest.COUNTER, "M.cfg", ServerTest.CONFIG, "Base.tla", ServerTest.BASE,
-                "P.tla", ServerTest.PROOF, ".nvim.lua", EditorSettings.FILES.get(".nvim.lua"), "test.lua", SCRIPT).entrySet()) {
+                "P.tla", ServerTest.PROOF, ".nvim.lua", EditorSettings.FILES.get(".nvim.lua"), "test.lua", SCRIPT,
+                "Counter.tla", PlusCalEditingTest.COUNTER, "Counter.cfg", PlusCalEditingTest.CONFIG).entrySet()) {
             Files.writeString(project.resolve(file.getKey()), file.getValue());
         }
         Path launcher = Files.writeString(home.resolve("synod"),
@@ -81,6 +90,7 @@ class NeovimTest {
             neovim.destroyForcibly();
         }
         assertThat(Files.readString(log)).containsSubsequence(": ok at M;", "Unknown operator at Mots;", "The largest value.",
-                "Small is false at x < Most;", "DEF Most at OBVIOUS;", "is proved at P;");
+                "Small is false at x < Most;", "DEF Most at OBVIOUS;", "is proved at P;", "Correct is false at count = 2;",
+                "Unknown operator at cuont;", "the build fails until at Counter;", "Counter: ok at Counter;");
     }
 }

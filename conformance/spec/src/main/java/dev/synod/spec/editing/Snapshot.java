@@ -45,7 +45,8 @@ public final class Snapshot implements AutoCloseable {
     public Finding restored(Finding found, Path otherwise) {
         Place at = found.place();
         Path file = originals.get(new File(at.file()).getName());
-        Place place = file == null ? Place.of(otherwise.toString()) : new Place(file.toString(), at.line(), at.column(), at.end());
+        Place place = file == null ? Place.of(otherwise.toString())
+                : new Place(file.toString(), at.line(), at.column(), at.end(), at.pluscal());
         return new Finding(found.kind(), found.severity(), place, restored(found.message()), restored(found.remedy()));
     }
 

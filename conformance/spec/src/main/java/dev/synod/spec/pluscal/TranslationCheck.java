@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record TranslationCheck(String file, PlusCalModule module) {
-    private static final Pattern POINT = Pattern.compile("(?:at\\s+)?line (\\d{1,9}), col(?:umn)? (\\d{1,9})\\.?");
+    private static final Pattern POINT = Pattern.compile("(?:(?:at|in)\\s+)?line (\\d{1,9})(?:, col(?:umn)? (\\d{1,9}))?\\.?");
     private static final String DONE = "pc = \"Done\"";
     private static final String ALL_DONE = "\\A self \\in ProcSet : pc [ self ] = \"Done\"";
 
@@ -99,8 +99,9 @@ public record TranslationCheck(String file, PlusCalModule module) {
         Matcher at = POINT.matcher(refused.error());
         Place place = algorithm();
         if (at.find() && Integer.parseInt(at.group(1)) >= module.firstLine()) {
-            int offset = module.ascii.offset(Integer.parseInt(at.group(1)) - 1, Integer.parseInt(at.group(2)) - 1);
-            place = new Place(file, module.ascii.line(offset), module.ascii.column(offset));
+            int column = at.group(2) == null ? 0 : Integer.parseInt(at.group(2));
+            int offset = module.ascii.offset(Integer.parseInt(at.group(1)) - 1, column - 1);
+            place = new Place(file, module.ascii.line(offset), column == 0 ? 0 : module.ascii.column(offset));
         }
         String message = at.replaceFirst("").strip().replaceAll("\\s+", " ").replace("Unrecoverable error: -- ", "")
                 .replaceFirst("( at the following location)?[:,]$", "").replace(" at the following locations:", " here and at");
