@@ -70,10 +70,13 @@ final class Standstill {
 
     private Finding deadlock(State state, int number) {
         List<Obstacle> obstacles = obstacles(state);
-        boolean awaits = obstacles.stream().anyMatch(obstacle -> obstacle.cause().position().plusCalText().isPresent());
-        return finding("no action is enabled in state " + number, guards(obstacles), awaits ? PlusCalAdvice.FOR_DEADLOCK
-                : "If this is a normal end, add CHECK_DEADLOCK FALSE to the configuration, or let the next-state relation allow a step"
+        Finding found = finding("no action is enabled in state " + number, guards(obstacles),
+                "If this is a normal end, add CHECK_DEADLOCK FALSE to the configuration, or let the next-state relation allow a step"
                         + " there that changes nothing");
+        // In PlusCal the deadlock has a place: the first statement at which a process waits.
+        return obstacles.stream().filter(obstacle -> !PlusCalAdvice.isElsewhere(obstacle)).map(obstacle -> obstacle.cause().position())
+                .map(Place::of).filter(at -> at.pluscal() != null).findFirst()
+                .map(at -> Finding.of(found.kind(), at, found.message(), PlusCalAdvice.FOR_DEADLOCK)).orElse(found);
     }
 
     /** Returns the steps of PlusCal processes that are enabled in a loop, and never taken. */

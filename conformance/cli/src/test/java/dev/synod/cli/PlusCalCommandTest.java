@@ -83,6 +83,7 @@ class PlusCalCommandTest {
         assertThat(printed(engine, 2)).contains("at Counter.tla:14:14 (label Inc, process thread)");
         JsonNode error = new ObjectMapper().readTree(check(engine, "--json").out()).at("/models/0/findings/0");
         assertThat(List.of(error.get("line").asInt(), error.at("/pluscal/line").asInt())).containsExactly(41, 14);
+        assertThat(CommandRun.of(List.of("eval", "count", folder.resolve("MC.tla"))).ending(2)).contains("Counter.tla:14:14");
         write("count := tmp +", "SPECIFICATION Spec");
         assertThat(printed(engine, 2)).contains("at Counter.tla:14:18");
         edit(write("assert tmp > 0", "SPECIFICATION Spec"), "EXTENDS", "\nEXTENDS");

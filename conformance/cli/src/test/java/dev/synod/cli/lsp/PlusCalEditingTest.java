@@ -12,12 +12,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("sweep")
 class PlusCalEditingTest {
     static final String COUNTER = """
             ---- MODULE Counter ----
@@ -82,6 +84,8 @@ class PlusCalEditingTest {
             tmp + 1   | cuont + 1           | semantic-error | 12
             tmp + 1   | tmp +               | syntax-error   | 12
             tmp + 1   | "one                | syntax-error   | 12
+            tmp + 1   | 1; await tmp > 5    | counterexample | 12
+            := count; | := count            | syntax-error   | 11
             Get:      | ''                  | syntax-error   | 11
             count < 3 | cuont < 3           | semantic-error | 15
             tmp + 1   | 2; if tmp = 7 then Dead: skip end if | dead-action | 12

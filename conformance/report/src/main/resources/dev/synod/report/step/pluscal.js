@@ -15,5 +15,7 @@ export function plusCalSource(algorithm, action) {
   if (!algorithm || !label) {
     return null;
   }
-  return { ...label, first: Math.max(algorithm.first, label.line - CONTEXT), last: Math.min(algorithm.last, Math.max(...label.lines) + CONTEXT) };
+  const first = Math.max(algorithm.first, label.line - CONTEXT);
+  const last = Math.min(algorithm.last, Math.max(...label.lines) + CONTEXT);
+  return { ...label, first, last };
 }

@@ -6,8 +6,6 @@ import dev.synod.spec.finding.Place;
 import dev.synod.tlc.Words;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,7 +17,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record TranslationCheck(String file, PlusCalModule module) {
-    private static final Pattern POINT = Pattern.compile("(?:(?:at|in)\\s+)?line (\\d{1,9})(?:, col(?:umn)? (\\d{1,9}))?\\.?");
     private static final String DONE = "pc = \"Done\"";
     private static final String ALL_DONE = "\\A self \\in ProcSet : pc [ self ] = \"Done\"";
 
@@ -91,20 +88,9 @@ public record TranslationCheck(String file, PlusCalModule module) {
         return withFairness || specification < 0 ? text : text.substring(0, specification);
     }
 
-    /** Returns the error for which the algorithm cannot be translated. The translator gives its place only as text. */
+    /** Returns the error for which the algorithm cannot be translated. */
     public Optional<Finding> error() {
-        if (!(module.result() instanceof Translator.Refused refused)) {
-            return Optional.empty();
-        }
-        Matcher at = POINT.matcher(refused.error());
-        Place place = algorithm();
-        if (at.find() && Integer.parseInt(at.group(1)) >= module.firstLine()) {
-            int column = at.group(2) == null ? 0 : Integer.parseInt(at.group(2));
-            int offset = module.ascii.offset(Integer.parseInt(at.group(1)) - 1, column - 1);
-            place = new Place(file, module.ascii.line(offset), column == 0 ? 0 : module.ascii.column(offset));
-        }
-        String message = at.replaceFirst("").strip().replaceAll("\\s+", " ").replace("Unrecoverable error: -- ", "")
-                .replaceFirst("( at the following location)?[:,]$", "").replace(" at the following locations:", " here and at");
-        return Optional.of(Finding.of(FindingKind.SYNTAX_ERROR, place, "PlusCal: " + message, ""));
+        return module.result() instanceof Translator.Refused refused
+                ? Optional.of(new TranslatorError(file, module).read(refused.error())) : Optional.empty();
     }
 }

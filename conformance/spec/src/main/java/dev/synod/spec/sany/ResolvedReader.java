@@ -72,7 +72,12 @@ public final class ResolvedReader {
             String errors = files.written(parsed.errors());
             List<Finding> found = parsed.syntax().map(List::of).orElseGet(() -> ParserErrors.semantic(errors));
             String message = parsed.syntax().map(error -> ParserErrors.text(error, files) + ". " + error.remedy()).orElse(errors);
-            throw RefusedException.explained(new ResolutionException(message, true), ofUser(found, files));
+            List<Finding> own = ofUser(found, files);
+            if (own.stream().anyMatch(error -> error.place().pluscal() != null)) {
+                // The parser's own text has the positions of the translation.
+                message = String.join("\n", Finding.texts(own));
+            }
+            throw RefusedException.explained(new ResolutionException(message, true), own);
         }
         Map<String, List<String>> sources = new LinkedHashMap<>();
         files.contents().forEach((file, content) -> sources.put(file.replaceFirst("\\.tla$", ""),

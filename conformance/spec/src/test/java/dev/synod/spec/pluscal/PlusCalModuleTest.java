@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlusCalModuleTest {
     private static final String BRACES = """
@@ -138,6 +139,13 @@ class PlusCalModuleTest {
         assertThat(new TranslationCheck("M.tla", module(BRACES.replace("x := x + n", "x = n"))).error()).get()
                 .extracting(error -> error.place().line()).isEqualTo(7);
         assertThat(module(translated(BRACES + "\n")).labels()).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"skip", "b: x := 2", "b:\n x[1].f := 2", "b: while (x = 1) { skip }"})
+    void aMissingSemicolonIsAtTheEndOfItsStatement(String next) {
+        Finding error = new TranslationCheck("M.tla", module(algorithm("{ a: x := 1 \\* one\n" + next + " }"))).error().orElseThrow();
+        assertThat(error.toString()).startsWith("M.tla:3:11: PlusCal: a semicolon is missing");
     }
 
     @Test
