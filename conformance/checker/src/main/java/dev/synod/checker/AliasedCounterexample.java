@@ -6,6 +6,7 @@ import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.model.ModelLoader;
+import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.model.Transition;
 import dev.synod.spec.config.ConfigParser;
 import dev.synod.spec.resolved.ResolutionException;
@@ -59,7 +60,7 @@ public final class AliasedCounterexample {
             BiFunction<AliasedCounterexample, List<State>, T> use) {
         try {
             Configuration configuration = Configuration.parse(report.model().config().place(), report.model().config().text());
-            Model model = ModelLoader.load(report.model().module(), configuration, library);
+            Model model = ModelLoader.load(ModuleSource.of(report.model().module(), library), configuration, report.model().folder());
             if (Support.impureOperator(model, configuration).isPresent()) {
                 return Optional.empty();
             }

@@ -3,10 +3,13 @@ package dev.synod.checker;
 import dev.synod.engine.Engine;
 import dev.synod.engine.State;
 import dev.synod.engine.Variable;
+import dev.synod.engine.checks.Formulas;
+import dev.synod.engine.library.ExternalInputs;
 import dev.synod.engine.model.PlainValues;
 import dev.synod.engine.search.SearchResult;
 import dev.synod.engine.search.SearchResult.Verdict;
 import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
 import dev.synod.evaluate.Evaluator;
 import dev.synod.evaluate.Truth;
 import dev.synod.evaluate.Undetermined;
@@ -14,17 +17,23 @@ import dev.synod.evaluate.Value;
 import dev.synod.evaluate.trace.ReferenceValues;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Specification;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.tlc.engine.EngineRunner.Declined;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -38,6 +47,8 @@ final class Confirmation {
     private final PlainValues values;
     private final List<Variable> variables;
     private final Set<String> standardModules;
+    /** Consecutive states share most of their values. */
+    private final Map<dev.synod.engine.value.Value, Value> converted = new IdentityHashMap<>();
     private boolean open;
 
     Confirmation(Path module, List<Path> library, Configuration configuration, Engine engine) {
@@ -60,21 +71,51 @@ final class Confirmation {
                 evaluator.assign(within.module(), within.name(), reference(values.of(within.value())));
             }
         }
+        assignInputs(engine);
+    }
+
+    /** The reference evaluator reads no files and no environment. It gets the engine's values of the constant definitions that do. */
+    private void assignInputs(Engine engine) {
+        Set<Definition> entered = new HashSet<>();
+        configuration.names().values().stream().flatMap(List::stream).flatMap(name -> engine.spec().definition(name).stream())
+                .forEach(formula -> assignInputs(formula.body(), entered, engine));
+    }
+
+    private void assignInputs(Expr expr, Set<Definition> entered, Engine engine) {
+        expr.parts().forEach(part -> assignInputs(part, entered, engine));
+        if (!(expr instanceof Expr.Call call && call.symbol() instanceof Definition definition) || !entered.add(definition)) {
+            return;
+        } else if (definition.arity() > 0 || definition.isNested() || definition.level() != Level.CONSTANT) {
+            assignInputs(definition.body(), entered, engine);
+        } else if (Formulas.uses(expr, ExternalInputs::isInput)) {
+            try {
+                Value value = reference(new dev.synod.engine.Evaluator(engine).value(expr));
+                evaluator.assign(definition.source().module(), definition.source().name(), value);
+            } catch (EvalException | LimitException e) {
+                // It may be an infinite set that is made of other such definitions.
+                assignInputs(definition.body(), entered, engine);
+            }
+        }
     }
 
     private Value reference(dev.synod.engine.value.Value value) {
         return ReferenceValues.of(values.plain(value), null);
     }
 
-    private Map<String, Value> reference(State state) {
+    private Map<String, Value> reference(State state, int level) {
         Map<String, Value> all = new LinkedHashMap<>();
-        variables.forEach(variable -> all.put(variable.name(), reference(state.get(variable))));
+        variables.forEach(variable -> all.put(variable.name(), converted.computeIfAbsent(state.get(variable), this::reference)));
+        all.put("TLCGet(\"level\")", Value.of(level));
         return all;
+    }
+
+    private List<Map<String, Value>> reference(List<State> behaviour) {
+        return IntStream.range(0, behaviour.size()).mapToObj(at -> reference(behaviour.get(at), at + 1)).toList();
     }
 
     /** Declines unless the behaviour is one of the specification and, unless it ends in an error, violates what the engine says. */
     void confirm(SearchResult found) throws Declined {
-        List<Map<String, Value>> states = found.behaviour().stream().map(this::reference).toList();
+        List<Map<String, Value>> states = reference(found.behaviour());
         boolean infinite = found.verdict() == Verdict.LIVENESS;
         int loop = infinite ? found.loop() : states.size() - 1;
         Map<String, Value> last = states.get(states.size() - 1);
@@ -106,7 +147,7 @@ final class Confirmation {
         if (state == null) {
             return false;
         }
-        Map<String, Value> last = reference(state);
+        Map<String, Value> last = reference(state, found.behaviour().size());
         Stream<Truth> predicates = Stream.of(Keyword.INVARIANT, Keyword.CONSTRAINT)
                 .flatMap(keyword -> configuration.names(keyword).stream()).map(name -> evaluator.truth(name, last, null));
         Stream<Truth> steps = Stream.of(Keyword.SPECIFICATION, Keyword.NEXT)
@@ -127,7 +168,7 @@ final class Confirmation {
 
     /** Returns those of some temporal properties that are false of a behaviour which returns to the state at an index. */
     List<String> violated(List<String> properties, List<State> behaviour, int loop) {
-        List<Map<String, Value>> states = behaviour.stream().map(this::reference).toList();
+        List<Map<String, Value>> states = reference(behaviour);
         return properties.stream().filter(property -> {
             Truth truth = evaluator.truth(property, states, loop, false);
             return truth.open() == null && !truth.isTrue();

@@ -2,12 +2,15 @@ package dev.synod.checker;
 
 import dev.synod.bridge.Libraries;
 import dev.synod.engine.Engine;
+import dev.synod.engine.State;
 import dev.synod.engine.Variable;
+import dev.synod.engine.library.ExternalInputs;
 import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.search.ModelSearch;
+import dev.synod.engine.search.QueueCheck;
 import dev.synod.engine.search.RandomSearch;
 import dev.synod.engine.search.SearchOptions;
 import dev.synod.engine.search.SearchResult;
@@ -29,7 +32,6 @@ import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.engine.EngineRunner.Declined;
 import dev.synod.tlc.engine.RunResult;
 import dev.synod.tlc.result.CheckResult;
-import dev.synod.tlc.result.Progress;
 import dev.synod.tlc.result.ProgressListener;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,6 +43,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -50,18 +53,6 @@ public final class EngineChecker implements EngineRunner {
     private static final int MIB_BITS = 20;
 
     private final boolean confined;
-
-    private record Listener(ProgressListener progress, LongConsumer initial) implements SearchOptions.Listener {
-        @Override
-        public void accept(SearchResult.Counts counts) {
-            progress.progress(new Progress(counts.depth(), counts.generated(), counts.distinct(), counts.queued()));
-        }
-
-        @Override
-        public void initialStates(long count) {
-            initial.accept(count);
-        }
-    }
 
     /** Creates the service. */
     public EngineChecker() {
@@ -88,8 +79,12 @@ public final class EngineChecker implements EngineRunner {
         try {
             return thread.submit(() -> {
                 Configuration configuration = Configuration.parse(run.config().toString(), SourceText.read(run.config()));
-                Model model = ModelLoader.load(run.module(), configuration, run.library());
-                if (Support.impureOperator(model, configuration).isPresent() || model.asksForLevel()) {
+                Model model = ModelLoader.load(ModuleSource.of(run.module(), run.library()), configuration, folder(run));
+                if (model.liveness().stream().map(Model.Temporal::name).distinct().count() == 1 && QueueCheck.appliesTo(model)) {
+                    return List.of(model.liveness().get(0).name());
+                }
+                if (Support.impureOperator(model, configuration).isPresent() || Support.readsFile(model, configuration)
+                        || model.asksForLevel()) {
                     return List.<String>of();
                 }
                 int loop = violation.lasso().loopStart().orElse(violation.lasso().states().size()) - 1;
@@ -116,7 +111,7 @@ public final class EngineChecker implements EngineRunner {
         // Loading and confirming recurse as deeply as the search does.
         ExecutorService thread = ModelSearch.threads(1);
         try {
-            return thread.submit(() -> check(run, log.toAbsolutePath(), new Listener(progress, initialStates))).get();
+            return thread.submit(() -> check(run, log.toAbsolutePath(), progress, initialStates)).get();
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             if (cause instanceof IOException failure) {
@@ -136,7 +131,8 @@ public final class EngineChecker implements EngineRunner {
         }
     }
 
-    private RunResult check(ModelRun run, Path log, Listener progress) throws Declined, IOException, InterruptedException {
+    private RunResult check(ModelRun run, Path log, ProgressListener progress, LongConsumer initialStates)
+            throws Declined, IOException, InterruptedException {
         long start = System.nanoTime();
         String text = SourceText.read(run.config());
         Support.require(run, text);
@@ -145,10 +141,10 @@ public final class EngineChecker implements EngineRunner {
         ModuleSource source = ModuleSource.of(run.module(), run.library());
         Model model;
         try {
-            model = ModelLoader.load(source, configuration);
-            Optional<String> impure = confined ? Support.impureOperator(model, configuration) : Optional.empty();
-            if (impure.isPresent()) {
-                throw new Declined("the model uses " + impure.get() + ", which is not run here");
+            model = ModelLoader.load(source, configuration, folder(run));
+            Optional<String> input = confined ? Support.operator(model, configuration, ExternalInputs::isInput) : Optional.empty();
+            if (input.isPresent()) {
+                throw new Declined("the model uses " + input.get() + ", which is not run here");
             }
             Support.require(run, source, model, configuration);
         } catch (Declined | RuntimeException e) {
@@ -158,7 +154,12 @@ public final class EngineChecker implements EngineRunner {
             }
             return invalid.get();
         }
-        SearchOptions options = options(run, Objects.requireNonNull(log.getParent()), progress);
+        OwnLimit limit = new OwnLimit(run, model, configuration);
+        SearchListener listener = new SearchListener(progress, initialStates, limit);
+        boolean readsLog = Support.readsFile(model, configuration);
+        boolean needsDeepest = readsLog && configuration.name(Configuration.Keyword.POSTCONDITION) != null;
+        SearchOptions options = options(run, Objects.requireNonNull(log.getParent()), listener,
+                needsDeepest ? listener::found : SearchOptions.NO_LISTENER);
         if (run.checkpoints().isPresent()) {
             options = options.with(saving(run.checkpoints().get()));
         }
@@ -176,12 +177,35 @@ public final class EngineChecker implements EngineRunner {
         Optional<String> doubt = mayBeMissed ? Optional.of(found.reason()) : objection(run, configuration, model, found);
         Results results = new Results(model, configuration, found);
         doubt.ifPresent(why -> results.doubt((confined ? "TLC was not run" : "TLC did not find this failure") + ", and " + why));
+        if (limit.wasReached()) {
+            results.endByModel();
+        }
+        Optional<String> postcondition = falsePostcondition(run, configuration, model, found);
+        postcondition.ifPresent(results::failPostcondition);
+        if (readsLog && postcondition.isPresent()) {
+            Rejection.in(listener.deepest(), found.depth(), model).ifPresent(results::note);
+        } else if (readsLog) {
+            Rejection.atEndOf(found, model).ifPresent(results::note);
+        }
         RunResult result = results.of(run, Duration.ofNanos(System.nanoTime() - start), log);
         if (doubt.isPresent() && !confined) {
             throw new Declined(doubt.get(), result);
         }
         OutputFile.writeString(log, log(run, model, found));
         return result;
+    }
+
+    private static Path folder(ModelRun run) {
+        return run.folder().orElse(Path.of(""));
+    }
+
+    /** Returns the first postcondition that is false after a search without a violation. */
+    private static Optional<String> falsePostcondition(ModelRun run, Configuration configuration, Model model, SearchResult found) {
+        if (found.verdict() != SearchResult.Verdict.SAFE) {
+            return Optional.empty();
+        }
+        return configuration.names(Configuration.Keyword.POSTCONDITION).stream()
+                .filter(name -> !SearchFacts.of(run, model).after(found).satisfy(Model.formula(model.engine(), name))).findFirst();
     }
 
     /**
@@ -192,7 +216,9 @@ public final class EngineChecker implements EngineRunner {
     private Optional<String> objection(ModelRun run, Configuration configuration, Model model, SearchResult found)
             throws Declined, IOException, InterruptedException {
         boolean isError = found.failure() != null && found.failure().isOfSpecification();
-        if (found.behaviour().isEmpty() && !isError) {
+        // Like a count of states, the length of the queue is a fact about the search, which no behaviour can confirm.
+        boolean isOfQueue = found.verdict() == SearchResult.Verdict.LIVENESS && QueueCheck.appliesTo(model);
+        if (found.behaviour().isEmpty() && !isError || isOfQueue) {
             return Optional.empty();
         }
         String doubt = "the engine's error is not confirmed: " + found.reason();
@@ -241,11 +267,11 @@ public final class EngineChecker implements EngineRunner {
         return new SearchOptions.Saving(folder.resolve("search.chkpt"), Duration.ofMinutes(checkpoints.minutes()));
     }
 
-    private static SearchOptions options(ModelRun run, Path folder, Listener progress) {
+    private static SearchOptions options(ModelRun run, Path folder, SearchListener progress, Consumer<State> states) {
         long heap = Runtime.getRuntime().maxMemory();
         return new SearchOptions(run.workers(), run.timeLimit().orElse(null),
                 run.heapMegabytes().isPresent() ? Math.min(heap, (long) run.heapMegabytes().getAsInt() << MIB_BITS) : heap, folder,
-                run.diskReserve(), true, run.coverage(), SearchOptions.NO_LISTENER, progress);
+                run.diskReserve(), true, run.coverage(), states, progress);
     }
 
     private static String log(ModelRun run, Model model, SearchResult found) {

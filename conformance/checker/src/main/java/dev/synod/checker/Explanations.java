@@ -3,6 +3,7 @@ package dev.synod.checker;
 import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelLoader;
+import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.search.ModelSearch;
 import dev.synod.spec.analysis.ModuleComments;
 import dev.synod.spec.finding.Finding;
@@ -19,7 +20,9 @@ import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.check.TlcOptions;
+import dev.synod.tlc.diagnostic.ModelDiagnostic;
 import dev.synod.tlc.engine.EngineRunner;
+import dev.synod.tlc.engine.RunResult;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.ProgressListener;
 import java.io.IOException;
@@ -31,15 +34,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
 
-/** Adds to a report the cause of a failure or of a limit, and whether the engine can check a model that is hard for TLC. */
+/** Adds to a report the cause of a failure or of a limit, and whether the engine can check a model that TLC cannot. */
 @NullMarked
 public final class Explanations {
     private static final Duration TRIAL = Duration.ofSeconds(2);
-    private static final Duration SHORT_TRIAL = Duration.ofMillis(500);
-    private static final Duration LONG_RUN = Duration.ofSeconds(20);
     /** A search that ends with fewer states has met another limit than their number. */
     private static final long MANY_STATES = 100;
 
@@ -57,8 +59,12 @@ public final class Explanations {
     /** Returns a report with notes, if there is something to add. Its verdict stays. */
     public CheckedModel of(CheckedModel report) throws IOException, InterruptedException {
         CheckResult result = report.result().orElse(null);
-        if (result == null) {
+        if (result == null || ModelDiagnostic.rejectsEvent(report)) {
             return report;
+        }
+        List<Finding> rejection = report.failed() && Rejection.appliesTo(result) ? rejection(report) : List.of();
+        if (!rejection.isEmpty()) {
+            return report.with(rejection);
         }
         Outcome outcome = report.outcome().orElseThrow();
         List<Finding> notes = new ArrayList<>();
@@ -83,9 +89,7 @@ public final class Explanations {
             examine(report, notes, (model, configuration) -> new Growth(model).find());
         }
         if (checker == ModelChecker.TLC && result instanceof CheckResult.Unsupported) {
-            remedy(report, TRIAL, "").ifPresent(notes::add);
-        } else if (checker == ModelChecker.TLC && outcome.millis() >= LONG_RUN.toMillis() && isPlainSearch(outcome)) {
-            remedy(report, SHORT_TRIAL, ", and is usually many times as fast as TLC").ifPresent(notes::add);
+            remedy(report).ifPresent(notes::add);
         }
         boolean hasSteps = examined && result.states().size() > 1;
         return (hasSteps ? AliasedCounterexample.withActions(report, settings.library()) : report).with(notes);
@@ -117,7 +121,8 @@ public final class Explanations {
         try {
             thread.submit(() -> {
                 Configuration configuration = Configuration.parse(report.model().config().place(), report.model().config().text());
-                Model model = ModelLoader.load(report.model().module(), configuration, settings.library());
+                ModuleSource source = ModuleSource.of(report.model().module(), settings.library());
+                Model model = ModelLoader.load(source, configuration, report.model().folder());
                 comment(report, model.engine().spec()).ifPresent(notes::add);
                 return Support.impureOperator(model, configuration).isPresent() ? Optional.<Finding>empty()
                         : examination.apply(model, configuration);
@@ -135,19 +140,44 @@ public final class Explanations {
         }
     }
 
-    /** Tries the engine briefly, so that it is recommended only where it works. */
-    private Optional<Finding> remedy(CheckedModel report, Duration trial, String more) throws IOException, InterruptedException {
-        ModelRun run = ModelRun.of(report.model().module(), report.model().config().file(settings.work())).library(settings.library())
-                .timeLimit(trial).build();
-        Path log = report.log().orElseThrow();
+    /** Searches a trace specification that TLC has rejected again, because only the engine's search has its furthest states. */
+    private List<Finding> rejection(CheckedModel report) throws IOException, InterruptedException {
+        Outcome outcome = report.outcome().orElseThrow();
+        if (EngineRunner.TOOL.equals(outcome.toolVersion()) || !isPlainSearch(outcome)) {
+            return List.of();
+        }
+        AtomicBoolean readsLog = new AtomicBoolean();
+        examine(report, new ArrayList<>(), (model, configuration) -> {
+            readsLog.set(Support.readsFile(model, configuration));
+            return Optional.empty();
+        });
+        if (!readsLog.get()) {
+            return List.of();
+        }
         try {
-            CheckResult result = new EngineChecker().run(run, log.resolveSibling("engine-" + log.getFileName()), ProgressListener.NONE)
-                    .result();
+            RunResult found = byEngine(report, TRIAL.plusMillis(outcome.millis()));
+            return Outcome.of(found.result(), 1).kind() == outcome.kind() ? found.notes() : List.of();
+        } catch (EngineRunner.Declined e) {
+            return List.of();
+        }
+    }
+
+    private RunResult byEngine(CheckedModel report, Duration limit) throws EngineRunner.Declined, IOException, InterruptedException {
+        ModelRun run = ModelRun.of(report.model().module(), report.model().config().file(settings.work())).library(settings.library())
+                .timeLimit(limit).build().in(report.model().folder());
+        Path log = report.log().orElseThrow();
+        return new EngineChecker().run(run, log.resolveSibling("engine-" + log.getFileName()), ProgressListener.NONE);
+    }
+
+    /** Tries the engine briefly, so that it is recommended only where it works. */
+    private Optional<Finding> remedy(CheckedModel report) throws IOException, InterruptedException {
+        try {
+            CheckResult result = byEngine(report, TRIAL).result();
             boolean unfinished = result instanceof CheckResult.LimitReached;
             return unfinished && Objects.requireNonNullElse(Outcome.of(result, 1).distinct(), 0L) == 0 ? Optional.empty()
                     : Optional.of(Finding.of(FindingKind.CHECKER_NOTE, Place.NONE,
-                            EngineRunner.TOOL + (unfinished ? " can search this model" : " decides this model") + more,
-                            "Check it with --engine synod (in Maven, -Dsynod.engine=synod)"));
+                            EngineRunner.TOOL + (unfinished ? " can search this model" : " decides this model"),
+                            EngineRunner.HOW_TO_USE));
         } catch (EngineRunner.Declined e) {
             return Optional.empty();
         }

@@ -17,6 +17,7 @@ import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.tlc.Configuration;
@@ -40,6 +41,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,18 +61,39 @@ final class Results {
     private final ModelEvaluator steps;
     private final SearchResult found;
     private final List<Finding> warnings;
+    private final List<Finding> notes = new ArrayList<>();
+    /** Consecutive states share most of their values. */
+    private final Map<Value, TlaValue> converted = new IdentityHashMap<>();
+    private Optional<String> falsePostcondition = Optional.empty();
+    private boolean endedByModel;
 
     Results(Model model, Configuration configuration, SearchResult found) {
         this.model = model;
         this.configuration = configuration;
         this.steps = new ModelEvaluator(model);
         this.found = found;
-        this.warnings = new ArrayList<>(Warnings.of(model, found.anomalies()));
+        this.warnings = new ArrayList<>(Warnings.of(model, configuration, found.anomalies()));
     }
 
     /** Marks the result as one that does not decide the model. It is shown only if TLC has no failure to report. */
     void doubt(String why) {
         warnings.add(Finding.of(FindingKind.UNCONFIRMED_RESULT, "the result is not confirmed: " + why));
+    }
+
+    /** Makes a search without a violation fail, because a postcondition is false. */
+    void failPostcondition(String name) {
+        falsePostcondition = Optional.of(name);
+        warnings.add(Finding.of(FindingKind.FAILED_POSTCONDITION, Place.NONE, "a false postcondition",
+                "A manifest counts it as an assumption failure"));
+    }
+
+    /** Says that the limit which the search has reached, if any, is the model's own. */
+    void endByModel() {
+        endedByModel = true;
+    }
+
+    void note(Finding explanation) {
+        notes.add(explanation);
     }
 
     RunResult of(ModelRun run, Duration duration, Path log) {
@@ -80,22 +103,38 @@ final class Results {
                 warnings.stream().map(Finding::toString).toList(),
                 model.engine().spec().sources().keySet().stream().map(name -> Path.of(name + ".tla")).collect(Collectors.toSet()), log);
         CheckResult result = switch (found.verdict()) {
-            case SAFE -> exhaustive ? new CheckResult.Success(details) : new CheckResult.NoViolationFound(details);
+            case SAFE -> exhaustive ? complete(details) : new CheckResult.NoViolationFound(details);
             case INVARIANT -> new CheckResult.SafetyViolation(PropertyKind.INVARIANT, found.reason(), behaviour, details);
             case INITIAL -> new CheckResult.SafetyViolation(PropertyKind.INITIAL_PREDICATE, found.reason(), behaviour, details);
             case STEP -> new CheckResult.SafetyViolation(PropertyKind.ACTION_PROPERTY, found.reason(), behaviour, details);
             case DEADLOCK -> new CheckResult.Deadlock(behaviour, details);
             case LIVENESS -> new CheckResult.LivenessViolation(List.of(found.reason()), lasso(behaviour), details);
-            case OUT_OF_TIME -> new CheckResult.LimitReached(Limit.TIME,
+            case OUT_OF_TIME -> endedByModel ? ended(exhaustive, details) : new CheckResult.LimitReached(Limit.TIME,
                     "the time limit of " + Words.duration(run.timeLimit().orElse(duration)) + " was reached", details);
             case OUT_OF_MEMORY -> new CheckResult.LimitReached(Limit.MEMORY, found.reason() + "; give the check more memory. The engine"
-                    + " runs in Synod's own process, so Java's -Xmx must allow as much", details);
+                    + " runs in Synod's own process, so Java's -Xmx must allow as much. Or check the model with TLC, which can"
+                    + " spill its states to disk", details);
             case OUT_OF_DISK -> new CheckResult.LimitReached(Limit.DISK, found.reason(), details);
             case INCONSISTENT -> new CheckResult.ToolCrash(found.reason() + ". This is a bug in Synod; check the model with TLC",
                     List.of(), details);
             case ASSUMPTION, ASSERTION, UNKNOWN -> failed(Objects.requireNonNull(found.failure()), behaviour, details);
         };
-        return new RunResult(result, List.copyOf(warnings));
+        return new RunResult(result, List.copyOf(warnings), List.copyOf(notes), model.engine().inputs().read());
+    }
+
+    private CheckResult complete(RunDetails details) {
+        if (falsePostcondition.isEmpty()) {
+            return new CheckResult.Success(details);
+        }
+        String name = falsePostcondition.get();
+        Optional<Location> at = model.engine().spec().definition(name).map(definition -> location(definition.body().position()));
+        return new CheckResult.AssumptionFailed(at, "Postcondition " + name + " is false.", details);
+    }
+
+    private CheckResult ended(boolean exhaustive, RunDetails details) {
+        return !exhaustive ? new CheckResult.NoViolationFound(details) : new CheckResult.LimitReached(Limit.TIME,
+                "the model ended the search by TLCSet(\"exit\", TRUE), with " + Words.of(found.counts().queued(), "state")
+                        + " unexplored; bound it with a CONSTRAINT instead, or simulate", details);
     }
 
     private CheckResult failed(EvalException failure, List<State> behaviour, RunDetails details) {
@@ -187,7 +226,8 @@ final class Results {
                         "ALIAS " + alias + " cannot be evaluated in state " + (index + 1) + ": " + Evaluation.message(e)));
             }
         }
-        model.engine().variables().forEach(variable -> values.put(variable.name(), printed(state.get(variable))));
+        model.engine().variables()
+                .forEach(variable -> values.put(variable.name(), converted.computeIfAbsent(state.get(variable), Results::printed)));
         return values;
     }
 

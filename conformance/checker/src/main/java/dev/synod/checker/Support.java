@@ -1,25 +1,20 @@
 package dev.synod.checker;
 
-import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
-import dev.synod.engine.library.Operator;
+import dev.synod.engine.checks.Formulas;
+import dev.synod.engine.library.ExternalInputs;
 import dev.synod.engine.model.Model;
-import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.search.SearchResult;
 import dev.synod.engine.value.ArraySet;
-import dev.synod.engine.value.Atoms;
-import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
-import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.spec.config.ConfigParser;
 import dev.synod.spec.config.Statements;
 import dev.synod.spec.resolved.Definition;
-import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -32,9 +27,9 @@ import dev.synod.tlc.Search;
 import dev.synod.tlc.engine.EngineRunner.Declined;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -55,7 +50,7 @@ final class Support {
         List<String> options = run.options().stream().filter(option -> !option.startsWith("-Xss")).toList();
         decline(!options.isEmpty(), "the option " + String.join(" ", options));
         Statements statements = ConfigParser.parse(configuration);
-        for (String keyword : List.of("POSTCONDITION", "_PERIODIC", "_POSSIBLE", "_RL_REWARD")) {
+        for (String keyword : List.of("_PERIODIC", "_POSSIBLE", "_RL_REWARD")) {
             decline(!statements.names(keyword).isEmpty(), keyword);
         }
     }
@@ -70,9 +65,11 @@ final class Support {
         decline(assumes(model, "TLCSet"), "TLCSet");
         Optional<String> impure = impureOperator(model, configuration);
         decline(impure.isPresent(), impure.orElse(""));
-        if (assumes(model, "TLCGet")) {
-            requireSettings(run, source, model, configuration);
-        }
+        decline(run.checkpoints().isPresent() && operator(model, configuration, ExternalInputs::isInput).isPresent(),
+                "checkpoints of a model that reads files or the environment");
+        decline(!(run.search() instanceof Search.Exhaustive) && configuration.name(Keyword.POSTCONDITION) != null,
+                "POSTCONDITION in a simulation");
+        requireSettings(run, model);
         for (Symbol constant : spec.constants()) {
             if (!configuration.values().containsKey(constant.name())
                     && configuration.within().stream().noneMatch(within -> constant.name().endsWith(within.name()))) {
@@ -93,7 +90,8 @@ final class Support {
         }
         model.symmetry().forEach(set -> SetValue.cast(new Evaluator(model.engine()).value(set)).forEach(Support::requirePermutation));
         // This fails if the name is not defined.
-        configuration.names(Keyword.ALIAS).forEach(name -> Model.formula(model.engine(), name));
+        Stream.of(Keyword.ALIAS, Keyword.POSTCONDITION).flatMap(keyword -> configuration.names(keyword).stream())
+                .forEach(name -> Model.formula(model.engine(), name));
         if (model.behaviour().initial().isEmpty() && (!model.checks().isEmpty() || !model.liveness().isEmpty())) {
             throw new Declined("the configuration has something to check, but no specification");
         }
@@ -107,15 +105,31 @@ final class Support {
         }
     }
 
-    /** Returns an operator by which a model uses files, the environment or random values. Merely extending its module does not count. */
+    /** Returns an operator with side effects or random values, which only TLC evaluates. Merely extending its module does not count. */
     static Optional<String> impureOperator(Model model, Configuration configuration) {
+        return operator(model, configuration, source -> IMPURE_MODULES.contains(source.module()) && !ExternalInputs.isInput(source)
+                || source.module().equals("TLC") && IMPURE_OPERATORS.contains(source.name()));
+    }
+
+    /** Returns an operator that a model uses and that passes a test. */
+    static Optional<String> operator(Model model, Configuration configuration, Predicate<Definition.Source> test) {
+        // The placeholder that is the body of an operator in Java says nothing about the operator.
+        return used(model, configuration).stream().map(Definition::source).filter(test)
+                .filter(source -> !source.builtIn() || !source.name().equals("Unspecified"))
+                .map(source -> source.name() + " of module " + source.module()).sorted().findFirst();
+    }
+
+    /** Returns whether a model reads a JSON file. */
+    static boolean readsFile(Model model, Configuration configuration) {
+        return operator(model, configuration, ExternalInputs::readsFile).isPresent();
+    }
+
+    /** Returns the definitions that the configuration and the assumptions use. */
+    static Set<Definition> used(Model model, Configuration configuration) {
         Set<Definition> used = assumed(model);
         configuration.names().values().stream().flatMap(List::stream).flatMap(name -> model.engine().spec().definition(name).stream())
                 .filter(used::add).forEach(definition -> Exprs.reach(definition.body(), used, part -> { }));
-        return used.stream().map(Definition::source)
-                .filter(source -> IMPURE_MODULES.contains(source.module()) || source.module().equals("TLC")
-                        && IMPURE_OPERATORS.contains(source.name()))
-                .map(source -> source.name() + " of module " + source.module()).sorted().findFirst();
+        return used;
     }
 
     /** Declines a search that found no violation but had no behaviour to check, or passed over an error. */
@@ -127,27 +141,19 @@ final class Support {
         }
     }
 
-    /** Evaluates the assumptions with the settings of this run for TLCGet. The search itself skips the conjuncts that ask for them. */
-    private static void requireSettings(ModelRun run, ModuleSource source, Model model, Configuration configuration) throws Declined {
-        Atoms atoms = model.engine().atoms();
-        Value mode = atoms.string(run.search() instanceof Search.Exhaustive ? "bfs" : "simulate");
-        Map<Value, Value> settings = Map.of(atoms.string("-Dtlc2.tool.impl.Tool.cdot"), atoms.string("true"), atoms.string("config"),
-                FunctionValue.of(Map.of(atoms.string("mode"), mode, atoms.string("worker"), IntValue.of(run.workers()),
-                        atoms.string("deadlock"), BoolValue.of(model.deadlock()))));
-        Operator get = arguments -> FunctionValue.of(settings).apply(arguments.get(0));
-        Engine engine = ModelLoader.of(source, configuration)
-                .with(definition -> definition.module().equals("TLC") && definition.name().equals("TLCGet") ? get : null).engine();
-        for (Step statement : engine.spec().statements()) {
-            if (statement.claim() instanceof Step.Assume assumed
-                    && !new Evaluator(engine).holds(assumed.statement(), engine.top(), engine.unknown(), engine.unknown())) {
+    /** Evaluates the assumptions that ask for the settings of this run. The search itself skips those conjuncts. */
+    private static void requireSettings(ModelRun run, Model model) throws Declined {
+        for (Step statement : model.engine().spec().statements()) {
+            if (statement.claim() instanceof Step.Assume assumed && Formulas.uses(assumed.statement(), used -> used.name().equals("TLCGet"))
+                    && !SearchFacts.of(run, model).satisfy(assumed.statement())) {
                 throw new Declined("the assumption at " + statement.position() + " is false");
             }
         }
     }
 
     /** Returns whether a model uses Print or PrintT. */
-    static boolean prints(Model model) {
-        return Stream.of("Print", "PrintT").anyMatch(name -> assumes(model, name) || model.uses(call -> is(call, name)));
+    static boolean prints(Model model, Configuration configuration) {
+        return used(model, configuration).stream().anyMatch(definition -> definition.is("TLC", "Print") || definition.is("TLC", "PrintT"));
     }
 
     private static boolean assumes(Model model, String operator) {
@@ -163,10 +169,6 @@ final class Support {
             }
         }
         return used;
-    }
-
-    private static boolean is(Expr.Call call, String operator) {
-        return call.symbol() instanceof Definition definition && definition.is("TLC", operator);
     }
 
     private static void decline(boolean needed, String what) throws Declined {

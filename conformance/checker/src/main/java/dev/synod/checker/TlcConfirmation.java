@@ -62,7 +62,8 @@ final class TlcConfirmation {
             ModelRun.Builder restricted = ModelRun.of(module, config).library(library).options(run.options()).workers(1).brief(true)
                     .deadlock(found.verdict() == Verdict.DEADLOCK);
             run.timeLimit().ifPresent(restricted::timeLimit);
-            CheckResult result = new Tlc(TlaTools.bundled()).run(restricted.build(), folder.resolve("log"), ProgressListener.NONE);
+            ModelRun placed = run.folder().map(restricted.build()::in).orElseGet(restricted::build);
+            CheckResult result = new Tlc(TlaTools.bundled()).run(placed, folder.resolve("log"), ProgressListener.NONE);
             if (result instanceof CheckResult.Success) {
                 return Answer.NO_FAILURE;
             }
@@ -99,7 +100,7 @@ final class TlcConfirmation {
 
     /** Of the invariants and properties, only a violated one stays. An error may come from any. */
     private String configuration(Statements given) {
-        List<String> dropped = new ArrayList<>(List.of("SYMMETRY", "VIEW", "ALIAS", "CHECK_DEADLOCK"));
+        List<String> dropped = new ArrayList<>(List.of("SYMMETRY", "VIEW", "ALIAS", "CHECK_DEADLOCK", "POSTCONDITION"));
         String violated = "";
         if (found.failure() == null) {
             dropped.addAll(List.of("INVARIANT", "PROPERTY"));

@@ -3,6 +3,7 @@ package dev.synod.checker;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.compile.Anomalies;
 import dev.synod.engine.model.Model;
+import dev.synod.engine.search.QueueCheck;
 import dev.synod.engine.search.SymmetricLiveness;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.SetValue;
@@ -14,6 +15,7 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.tlc.Configuration;
 import dev.synod.tlc.engine.EngineRunner;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,7 +29,7 @@ final class Warnings {
     private Warnings() {
     }
 
-    static List<Finding> of(Model model, Anomalies met) {
+    static List<Finding> of(Model model, Configuration configuration, Anomalies met) {
         List<Finding> all = new ArrayList<>();
         ResolvedSpec spec = model.engine().spec();
         met.changed().forEach((at, variable) -> all.add(Finding.of(FindingKind.CHANGED_AND_UNCHANGED, Place.of(at),
@@ -42,7 +44,8 @@ final class Warnings {
                 "Correct it, or exclude that case with IF")));
         all.sort(Comparator.comparing((Finding found) -> found.place().file()).thenComparingInt(found -> found.place().line())
                 .thenComparingInt(found -> found.place().column()));
-        if (!model.liveness().isEmpty() && !(model.constraints().isEmpty() && model.actionConstraints().isEmpty())) {
+        boolean checksLiveness = !model.liveness().isEmpty() && !QueueCheck.appliesTo(model);
+        if (checksLiveness && !(model.constraints().isEmpty() && model.actionConstraints().isEmpty())) {
             all.add(Finding.of(FindingKind.LIVENESS_UNDER_CONSTRAINT, Place.NONE, "a constraint can hide a violation of liveness, because"
                     + " behaviours that leave it are not checked (Specifying Systems, 14.3.5)", "Bound the model in its actions instead"));
         }
@@ -57,7 +60,7 @@ final class Warnings {
                         + spec.text(call.arguments().get(0).position()) + " has fewer than two elements", ""));
             }
         }));
-        if (Support.prints(model)) {
+        if (Support.prints(model, configuration)) {
             all.add(Finding.of(FindingKind.CHECKER_NOTE, "Print and PrintT print nothing with " + EngineRunner.TOOL));
         }
         return all;

@@ -212,12 +212,12 @@ class BothCheckersTest {
         assertThat(result.states().get(result.states().size() - 1).variables().get("x")).hasToString("2");
     }
 
-    /** The engine takes the first disjunct in every other step, and TLC once in 100. The reference evaluator has no TLCGet. */
+    /** The engine takes the first disjunct in every other step, and TLC once in 100. The reference evaluator has no Any. */
     @Tag("sweep")
     @Test
     void anUnconfirmedFindingThatTlcMissesIsUndecided() throws Exception {
         Model model = model("m", "NEXT N INVARIANT G", "x' = x + 1 /\\ f' = 0\nSet(k) == x' = 0 /\\ f' = k\n"
-                + "N == F \\/ \\E k \\in 1..99 : Set(k)\nG == TLCGet(\"level\") > 1 => x < 5",
+                + "N == F \\/ \\E k \\in 1..99 : Set(k)\nG == TLCGet(\"level\") > 1 /\\ x \\in Any => x < 5",
                 new SearchMode.Simulate(10));
         CheckedModel report = check(ModelChecker.SYNOD, List.of(model)).get(0);
 
@@ -227,9 +227,9 @@ class BothCheckersTest {
     }
 
     @Test
-    void anOperatorThatReadsFilesIsLeftToTlc() {
-        assertThatThrownBy(() -> byEngine(model("m", "INVARIANT F", "x < JsonDeserialize(\"n.json\")"), new Search.Exhaustive()))
-                .hasMessageContaining("JsonDeserialize of module Json");
+    void anOperatorThatWritesFilesIsLeftToTlc() {
+        assertThatThrownBy(() -> byEngine(model("m", "INVARIANT F", "JsonSerialize(\"n.json\", <<x>>)"), new Search.Exhaustive()))
+                .hasMessageContaining("JsonSerialize of module Json");
     }
 
     @Tag("sweep")

@@ -168,13 +168,12 @@ class EngineCheckerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            INVARIANT Shallow              | cannot confirm
             INVARIANT Up                   | is an action
             PROPERTY Up                    | is an action
             INIT Nowhere NEXT Next         | no initial state
             INIT Infinite NEXT Stay        | infinite set
             CONSTRAINT Low PROPERTY Jumps  | no behaviour of the model is fair
-            POSTCONDITION Done             | POSTCONDITION
+            POSTCONDITION Shallow          | TLCGet("level")
             _POSSIBLE Low                  | _POSSIBLE
             PROPERTY Returns VIEW Shown    | VIEW
             """)

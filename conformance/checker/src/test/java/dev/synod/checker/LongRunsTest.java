@@ -4,22 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.engine.model.ModelLoader;
 import dev.synod.tlc.Configuration;
+import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
-import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
-import dev.synod.tlc.check.Outcome;
-import dev.synod.tlc.check.TlcOptions;
+import dev.synod.tlc.engine.EngineAdvice;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.result.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -82,19 +83,22 @@ class LongRunsTest {
         assertThat(shared.log().orElseThrow()).content().contains("8 workers");
         assertThat(shared.result().orElseThrow().states()).hasSize(6).isEqualTo(alone.result().orElseThrow().states());
         assertThat(shared.outcome().orElseThrow().generated()).isEqualTo(alone.outcome().orElseThrow().generated());
-
-        Explanations explanations = new Explanations(settings(1), ModelChecker.TLC, TlcOptions.NONE);
-        assertThat(explanations.of(CheckedModel.ofText(alone)).report().notes()).noneMatch(note -> note.contains("--engine synod"));
-        assertThat(explanations.of(CheckedModel.ofText(afterAnHour(alone))).report().notes())
-                .anyMatch(note -> note.contains("--engine synod"));
     }
 
-    private static ModelReport afterAnHour(ModelReport report) {
-        Outcome was = report.outcome().orElseThrow();
-        Outcome slow = new Outcome(was.kind(), was.propertyKind(), was.properties(), was.behaviourLength(), null, null, was.generated(),
-                was.distinct(), was.queued(), was.depth(), null, 1, 3_600_000, 0, was.warnings(), was.toolVersion());
-        return new ModelReport(report.model(), report.verdict(), report.reasons(), report.notes(), Optional.of(slow), false,
-                report.result(), report.log());
+    @Tag("sweep")
+    @Test
+    void theEngineIsRecommendedOnceAndOnlyWhereItWorks() throws IOException, InterruptedException {
+        EngineAdvice advice = new EngineAdvice(Duration.ZERO);
+        assertThat(advice(advice, "_POSSIBLE Short")).isEmpty();
+        assertThat(advice(advice, "")).singleElement().asString().contains("--engine synod");
+        assertThat(advice(advice, "")).isEmpty();
+    }
+
+    private List<String> advice(EngineAdvice advice, String more) throws IOException, InterruptedException {
+        Path config = Files.writeString(folder.resolve("Audit.cfg"), "INIT Init NEXT Next " + more);
+        List<String> notes = new ArrayList<>();
+        advice.beside(ModelRun.of(module, config).build(), folder.resolve("Audit.log"), notes::add).join();
+        return notes;
     }
 
     @Tag("sweep")

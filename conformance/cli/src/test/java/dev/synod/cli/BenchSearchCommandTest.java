@@ -53,7 +53,7 @@ class BenchSearchCommandTest {
     @Test
     @Tag("deep")
     void aModelThatIsLeftToTlcCountsOnAllCores() throws IOException {
-        Files.writeString(folder.resolve("M.cfg"), "INIT Init NEXT Next POSTCONDITION Done");
+        Files.writeString(folder.resolve("M.cfg"), "INIT Init NEXT Next _POSSIBLE Done");
         Path module = Files.writeString(folder.resolve("M.tla"), """
                 ---- MODULE M ----
                 VARIABLE x

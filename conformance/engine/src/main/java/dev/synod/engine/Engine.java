@@ -3,6 +3,7 @@ package dev.synod.engine;
 import dev.synod.engine.compile.Context;
 import dev.synod.engine.compile.Globals;
 import dev.synod.engine.library.BuiltInLibrary;
+import dev.synod.engine.library.ExternalInputs;
 import dev.synod.engine.library.Library;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.Value;
@@ -11,6 +12,7 @@ import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.spec.resolved.Symbol.Declared;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +27,7 @@ public final class Engine {
     private final Atoms atoms;
     private final Map<String, Value> constants;
     private final Library library;
+    private final ExternalInputs inputs;
     private final Map<Declared, Variable> variables = new LinkedHashMap<>();
     private final List<Variable> ordered;
     private final Context top;
@@ -38,10 +41,16 @@ public final class Engine {
      * @param overrides operators in Java that take precedence over the built-in ones
      */
     public Engine(ResolvedSpec spec, Map<String, Value> constants, Atoms atoms, Library overrides) {
+        this(spec, constants, atoms, overrides, new ExternalInputs(Path.of(""), atoms));
+    }
+
+    /** Prepares a specification that reads files and the environment through the given object, and not from the working directory. */
+    public Engine(ResolvedSpec spec, Map<String, Value> constants, Atoms atoms, Library overrides, ExternalInputs inputs) {
+        this.inputs = inputs;
         this.spec = spec;
         this.atoms = atoms;
         this.constants = constants;
-        this.library = overrides.or(new BuiltInLibrary());
+        this.library = overrides.or(new BuiltInLibrary(inputs));
         spec.variables().forEach(symbol -> variables.put(symbol, new Variable(symbol.name(), variables.size())));
         this.ordered = List.copyOf(variables.values());
         this.top = Context.empty(new Globals(spec.variables(), constants, atoms, library));
@@ -56,6 +65,11 @@ public final class Engine {
     /** Returns the operators in Java, with the built-in ones. */
     public Library library() {
         return library;
+    }
+
+    /** Returns the files and environment variables that it reads. */
+    public ExternalInputs inputs() {
+        return inputs;
     }
 
     /** Returns the specification. */

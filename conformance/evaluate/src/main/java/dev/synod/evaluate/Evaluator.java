@@ -45,6 +45,8 @@ public final class Evaluator extends Semantics {
     /** The greatest number of steps of an evaluation, unless {@link #limit} sets another. */
     public static final long STEPS = 1_000_000;
 
+    private static final String LEVEL = "TLCGet(\"level\")";
+
     private final Specification specification;
     private final Map<String, Value> constants;
     private final StandardOperators standard;
@@ -344,7 +346,7 @@ public final class Evaluator extends Semantics {
         only = null;
         arguments = Map.of();
         witnesses = List.of();
-        variables = now == null ? List.of() : List.copyOf(now.keySet());
+        variables = now == null ? List.of() : now.keySet().stream().filter(name -> !name.equals(LEVEL)).toList();
         moment = new Moment(now, next);
         applications.clear();
         try {
@@ -1166,6 +1168,11 @@ public final class Evaluator extends Semantics {
         if (found.unit() instanceof Unit.Declaration) {
             return declared(name, left, module);
         }
+        Value level = level(found, left);
+        if (level != null) {
+            reads++;
+            return new Known(level);
+        }
         StandardOperators.Rule rule = specification.standard().contains(found.module())
                 ? standard.rule(found.module(), ((Unit.Definition) found.unit()).name()) : null;
         if (rule != null) {
@@ -1177,6 +1184,14 @@ public final class Evaluator extends Semantics {
         }
         Meaning before = isRecursive(found) ? appliedBefore((Unit.OperatorDefinition) found.unit(), left, module) : null;
         return before != null ? before : defined(found.unit(), left, module);
+    }
+
+    /** Returns the value that the state has under the name {@code TLCGet("level")}, if that is what is applied; else null. */
+    private Value level(Specification.Meaning applied, List<Meaning> arguments) {
+        Value level = moment.now() == null ? null : moment.now().get(LEVEL);
+        boolean isRead = level != null && applied.module().equals("TLC") && specification.standard().contains("TLC")
+                && ((Unit.Definition) applied.unit()).name().equals("TLCGet") && value(arguments.get(0)).equals(Value.of("level"));
+        return isRead ? level : null;
     }
 
     /**

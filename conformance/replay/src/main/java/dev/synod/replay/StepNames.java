@@ -11,6 +11,7 @@ import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.diagnostic.ModelDiagnostic;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.Lasso;
@@ -146,7 +147,7 @@ public final class StepNames implements Closeable {
         List<CheckedModel> models = new ArrayList<>();
         try (StepNames names = new StepNames(library)) {
             for (CheckedModel model : checked.models()) {
-                Optional<CheckResult> failure = model.result().filter(result -> model.failed());
+                Optional<CheckResult> failure = model.result().filter(result -> model.failed() && !ModelDiagnostic.rejectsEvent(model));
                 models.add(failure.map(result -> model.with(names.named(model.model(), result))).orElse(model));
             }
         }

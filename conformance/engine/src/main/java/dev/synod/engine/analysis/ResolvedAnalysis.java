@@ -18,9 +18,9 @@ public final class ResolvedAnalysis implements ModelAnalysis {
     }
 
     @Override
-    public ModelFacts of(Path module, Configuration configuration, List<Path> library) throws Unavailable {
+    public ModelFacts of(Path module, Configuration configuration, List<Path> library, Path folder) throws Unavailable {
         try {
-            return new ResolvedFacts(ModuleSource.of(module, library), configuration);
+            return new ResolvedFacts(ModuleSource.of(module, library), configuration, folder);
         } catch (ResolutionException | UncheckedIOException e) {
             throw new Unavailable(String.valueOf(e.getMessage()), true);
         } catch (RuntimeException e) {

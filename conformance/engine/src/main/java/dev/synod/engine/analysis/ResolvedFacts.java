@@ -6,12 +6,12 @@ import dev.synod.engine.checks.ModelChecks;
 import dev.synod.engine.checks.Tool;
 import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.model.ModuleSource;
+import dev.synod.engine.model.Views;
 import dev.synod.engine.search.ModelSearch;
 import dev.synod.engine.search.ReductionSearch;
 import dev.synod.engine.vacuity.ModelVacuity;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
-import dev.synod.spec.Builtin;
 import dev.synod.spec.analysis.ModelFacts;
 import dev.synod.spec.analysis.ReductionTest;
 import dev.synod.spec.analysis.VacuityAnalysis;
@@ -25,9 +25,9 @@ import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.RandomChoices;
 import dev.synod.spec.resolved.ResolvedSpec;
-import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -38,7 +38,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The facts about one model. */
@@ -46,12 +45,14 @@ import org.jspecify.annotations.NullMarked;
 final class ResolvedFacts implements ModelFacts {
     private final ModuleSource source;
     private final Configuration configuration;
+    private final Path folder;
     private final Formulas formulas;
     private final ResolvedSpec spec;
     private final List<Finding> findings = new ArrayList<>();
     private final boolean liveness;
 
-    ResolvedFacts(ModuleSource source, Configuration given) {
+    ResolvedFacts(ModuleSource source, Configuration given, Path folder) {
+        this.folder = folder;
         this.source = source;
         ResolvedSpec plain = source.resolve(Overrides.NONE);
         ModelChecks checks = ModelChecks.of(source::resolve, plain, LoadRequest.of(Tool.MODEL_CHECKING, given));
@@ -78,21 +79,11 @@ final class ResolvedFacts implements ModelFacts {
     @Override
     public View view() {
         for (Expr view : formulas.under(Keyword.VIEW).values()) {
-            if (!components(view).toList().containsAll(spec.variables())) {
+            if (!Views.listsAllVariables(view, spec)) {
                 return Formulas.uses(view, source -> source.name().equals("TLCGet")) ? View.REDUCING_WITH_LEVEL : View.REDUCING;
             }
         }
         return View.COMPLETE;
-    }
-
-    /** Returns the symbols that an expression lists, in nested tuples and records. */
-    private static Stream<Symbol> components(Expr expr) {
-        if (expr instanceof Expr.Call call && call.arguments().isEmpty()) {
-            return call.symbol() instanceof Definition definition && definition.kind() == Definition.Kind.OPERATOR
-                    ? components(definition.body()) : Stream.of(call.symbol());
-        }
-        return expr.is(Builtin.TUPLE) || expr instanceof Expr.Fields fields && !fields.set()
-                ? expr.parts().stream().flatMap(ResolvedFacts::components) : Stream.empty();
     }
 
     @Override
@@ -102,7 +93,7 @@ final class ResolvedFacts implements ModelFacts {
 
     @Override
     public VacuityAnalysis vacuity() {
-        return new ModelVacuity(ModelLoader.load(source, configuration), configuration, source);
+        return new ModelVacuity(ModelLoader.load(source, configuration, folder), configuration, source);
     }
 
     @Override
@@ -129,7 +120,7 @@ final class ResolvedFacts implements ModelFacts {
                 configuration.within(), names);
         ExecutorService thread = ModelSearch.threads(1);
         try {
-            return thread.submit(() -> ReductionSearch.run(ModelLoader.load(source, tested), steps, time)).get();
+            return thread.submit(() -> ReductionSearch.run(ModelLoader.load(source, tested, folder), steps, time)).get();
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             return new ReductionTest(ReductionTest.Verdict.UNTESTED, String.valueOf(

@@ -35,13 +35,14 @@ final class Conjuncts {
         return formula;
     }
 
-    /** Returns whether a formula is more than a conjunction of state predicates, {@code []P} and {@code [][A]_v}. */
+    /** Returns whether a formula is more than a conjunction of state predicates, {@code []P}, {@code [][A]_v} and queue formulas. */
     static boolean hasLiveness(Expr formula) {
         return of(formula).stream().anyMatch(conjunct -> {
             if (conjunct instanceof Expr.Bind all && all.binder() == Binder.FOR_ALL) {
                 return hasLiveness(all.body());
             }
-            return (conjunct.is(Builtin.ALWAYS) ? conjunct.parts().get(0) : conjunct).level() == Level.TEMPORAL;
+            return (conjunct.is(Builtin.ALWAYS) ? conjunct.parts().get(0) : conjunct).level() == Level.TEMPORAL
+                    && QueueFormula.of(conjunct).isEmpty();
         });
     }
 

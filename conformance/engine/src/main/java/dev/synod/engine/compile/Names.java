@@ -202,6 +202,8 @@ final class Names {
             return TracedTerms.untraceable();
         } else if (call.asksForLevel()) {
             return level(call.position(), mode);
+        } else if (call.asksForQueue()) {
+            return queue(call.position());
         }
         Atoms atoms = unit.globals.atoms;
         Position at = call.position();
@@ -229,6 +231,16 @@ final class Names {
                         + " predicate").at(at);
             }
             return IntValue.of(f.watch.level());
+        };
+    }
+
+    private Term queue(Position at) {
+        unit.use(Integer.MAX_VALUE, Unit.READS_NOW | Unit.READS_NEXT);
+        return f -> {
+            if (f.watch.queue() == Watch.NO_QUEUE) {
+                throw new EvalException("TLCGet(\"queue\") is supported only in model checking, in Q of a property [](P => []Q)").at(at);
+            }
+            return IntValue.of(f.watch.queue());
         };
     }
 

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** The time budget of evaluations, and what they have met that a diagnostic or a reduction must know. One thread uses it at a time. */
 @NullMarked
 public final class Watch {
+    /** Stands for the length of the queue where no search knows it. */
+    static final long NO_QUEUE = -1;
     static final int SAMPLE_EVERY = 32;
     private static final int CLOCK_EVERY = 1023;
 
@@ -31,6 +33,7 @@ public final class Watch {
     private int ticks;
     private int sampler;
     private int level;
+    private long queue = NO_QUEUE;
     private @Nullable Anomalies anomalies;
     private @Nullable Thread tracing;
     private boolean alwaysRemembers;
@@ -170,8 +173,18 @@ public final class Watch {
         level = depth;
     }
 
-    int level() {
+    /** Returns that value. */
+    public int level() {
         return level;
+    }
+
+    /** Sets the value of {@code TLCGet("queue")}. */
+    public void queue(long length) {
+        queue = length;
+    }
+
+    long queue() {
+        return queue;
     }
 
     /** Makes every term that can remember its values do so at once, whatever that costs. Tests use it. */

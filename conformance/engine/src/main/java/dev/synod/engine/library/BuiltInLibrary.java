@@ -17,6 +17,13 @@ public final class BuiltInLibrary implements Library {
     /** The modules whose definitions are placeholders. */
     private static final Set<String> PRIMITIVE = Set.of("Naturals", "Integers", "Reals", "Sequences", "FiniteSets", "TLC", "Randomization");
 
+    private final ExternalInputs inputs;
+
+    /** Takes what reads files and the environment. */
+    public BuiltInLibrary(ExternalInputs inputs) {
+        this.inputs = inputs;
+    }
+
     @Override
     public @Nullable Operator find(Definition.Source definition) {
         if (RandomChoices.isRandom(definition)) {
@@ -32,7 +39,8 @@ public final class BuiltInLibrary implements Library {
             case "Bags" -> BagOperators.find(name);
             case "TLC" -> TlcOperators.find(name);
             case RandomChoices.MODULE -> RandomOperators.find(name);
-            case "Json", "CSV", "IOUtils", "TLCExt", "SVG", "Statistics", "GraphViz" -> InputOperators.find(definition.module(), name);
+            case "Json", "CSV", "IOUtils", "TLCExt", "SVG", "Statistics", "GraphViz" ->
+                    InputOperators.find(definition.module(), name, inputs);
             default -> CommunityOperators.find(definition.module(), name);
         };
         return found != null || !PRIMITIVE.contains(definition.module()) ? found : arguments -> {

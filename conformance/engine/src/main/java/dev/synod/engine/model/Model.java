@@ -74,7 +74,8 @@ public record Model(Engine engine, Behaviour behaviour, Actions actions, List<Ch
         }
         List<Check> checks = new ArrayList<>();
         for (String name : configuration.names(Keyword.INVARIANT)) {
-            checks.add(new Check(name, new Part(When.ALWAYS, formula(engine, name), engine.top(), List.of())));
+            ExitConditions.without(formula(engine, name))
+                    .forEach(part -> checks.add(new Check(name, new Part(When.ALWAYS, part, engine.top(), List.of()))));
         }
         List<Temporal> liveness = new ArrayList<>();
         for (String name : configuration.names(Keyword.PROPERTY)) {
@@ -82,10 +83,12 @@ public record Model(Engine engine, Behaviour behaviour, Actions actions, List<Ch
             property.parts().forEach(part -> checks.add(new Check(name, part)));
             property.rest().forEach(part -> liveness.add(new Temporal(name, part)));
         }
-        List<Expr> views = named.apply(Keyword.VIEW);
+        List<Expr> views = named.apply(Keyword.VIEW).stream().filter(view -> !Views.isIdentity(view, engine)).toList();
+        Function<Keyword, List<Expr>> bounds =
+                keyword -> named.apply(keyword).stream().flatMap(constraint -> ExitConditions.without(constraint).stream()).toList();
         Behaviour behaviour = new Behaviour(initial, next, null);
-        return new Model(engine, behaviour, new Actions(engine, behaviour), checks, liveness, fairness, named.apply(Keyword.CONSTRAINT),
-                named.apply(Keyword.ACTION_CONSTRAINT), views.isEmpty() ? null : views.get(0), named.apply(Keyword.SYMMETRY),
+        return new Model(engine, behaviour, new Actions(engine, behaviour), checks, liveness, fairness, bounds.apply(Keyword.CONSTRAINT),
+                bounds.apply(Keyword.ACTION_CONSTRAINT), views.isEmpty() ? null : views.get(0), named.apply(Keyword.SYMMETRY),
                 !"FALSE".equals(configuration.name(Keyword.CHECK_DEADLOCK)));
     }
 

@@ -5,6 +5,7 @@ import dev.synod.engine.checks.Assignments;
 import dev.synod.engine.checks.Constants;
 import dev.synod.engine.checks.LoadRequest;
 import dev.synod.engine.checks.ModelChecks;
+import dev.synod.engine.library.ExternalInputs;
 import dev.synod.engine.library.Library;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.EvalException;
@@ -93,7 +94,14 @@ public final class ModelLoader {
 
     /** Loads a module with a TLC configuration. */
     public static Model load(ModuleSource source, Configuration configuration) {
-        return Model.of(of(source, configuration).engine(), configuration);
+        return load(source, configuration, Path.of(""));
+    }
+
+    /** Loads a module with a TLC configuration. The relative paths of the files that it reads start from a folder. */
+    public static Model load(ModuleSource source, Configuration configuration, Path folder) {
+        ModelLoader loader = of(source, configuration);
+        ExternalInputs inputs = new ExternalInputs(folder, loader.atoms);
+        return Model.of(new Engine(loader.spec, loader.constants, loader.atoms, loader.operators, inputs), configuration);
     }
 
     /** Starts from a module with the constants and overrides of a TLC configuration, and with the Java operators of its libraries. */

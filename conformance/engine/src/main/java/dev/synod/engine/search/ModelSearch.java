@@ -78,7 +78,7 @@ public final class ModelSearch {
     private SearchResult search() {
         Stop stop;
         try {
-            Optional<Liveness.Lasso> lasso = explore();
+            Optional<Liveness.Lasso> lasso = explore().or(this::ofQueue);
             return lasso.isEmpty() ? result(Verdict.SAFE, doubt(), List.of(), -1, null)
                     : result(Verdict.LIVENESS, lasso.get().property(), lasso.get().states(), lasso.get().loop(), null);
         } catch (Stop e) {
@@ -90,8 +90,18 @@ public final class ModelSearch {
         }
         stop = stop.verdict == Verdict.UNKNOWN && search.isLate() ? Stop.outOfTime() : stop;
         search.descend(Math.max(0, stop.last.size() - 1));
-        return result(stop.verdict, stop.reason, stop.last.isEmpty() || search.depth == 0 ? stop.last : behaviour(stop.last), -1,
-                stop.failure);
+        return result(stop.verdict, stop.reason, stop.last.isEmpty() || search.depth == 0 ? stop.last
+                : behaviour(stop.last, search.depth), -1, stop.failure);
+    }
+
+    private Optional<Liveness.Lasso> ofQueue() {
+        return Optional.ofNullable(store.queueCheck).flatMap(QueueCheck::violation).map(violation -> {
+            List<State> states = behaviour(List.of(violation.state()), violation.level());
+            if (states.size() < violation.level()) {
+                throw new EvalException("the path to a violation of " + violation.property() + " cannot be found again");
+            }
+            return new Liveness.Lasso(violation.property(), states, states.size() - 1);
+        });
     }
 
     /** Returns why a search without a violation should not simply pass; empty if it should. */
@@ -115,6 +125,8 @@ public final class ModelSearch {
         long livenessAt = EARLY_LIVENESS;
         while (store.next.batches() > 0) {
             store.descend();
+            search.options.progress().levelBegins();
+            search.endIfWanted();
             int batches = store.current.batches();
             expandLevel();
             boolean complete = store.next.batches() == 0;
@@ -178,7 +190,7 @@ public final class ModelSearch {
     private void runWorkers() {
         boolean large = search.distinct.sum() > DISTINCT_ALONE || search.generated.sum() > GENERATED_ALONE;
         boolean wide = search.counts().queued() > QUEUED_ALONE;
-        boolean parallel = store.packing != null && (large && wide || search.options.budgets().thorough());
+        boolean parallel = store.packing != null && store.queueCheck == null && (large && wide || search.options.budgets().thorough());
         int count = parallel ? Math.min(search.options.workers(), store.current.batches()) : 1;
         while (workers.size() < count) {
             workers.add(new SearchWorker(search, store, workers.size()));
@@ -204,12 +216,12 @@ public final class ModelSearch {
         }
     }
 
-    /** Returns the whole behaviour that ends with some states, or only these if the path to them cannot be found again. */
-    private List<State> behaviour(List<State> last) {
+    /** Returns the whole behaviour that ends with some states on a level, or only these if the path to them cannot be found again. */
+    private List<State> behaviour(List<State> last, int level) {
         List<State> states = new ArrayList<>();
         try {
             PathReplay replay = new PathReplay(model, store.newSpace(new Evaluator(model.engine())));
-            states.addAll(replay.before(last.get(0), search.depth - last.size() + 1, store.paths));
+            states.addAll(replay.before(last.get(0), level - last.size() + 1, store.paths));
         } catch (Stop | EvalException | LimitException e) {
             // The finding stands, but cannot be confirmed.
             return last;

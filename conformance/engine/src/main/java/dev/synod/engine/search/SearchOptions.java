@@ -37,6 +37,15 @@ public record SearchOptions(int workers, @Nullable Duration limit, long memoryBy
         /** Takes the number of distinct initial states, once all are found. */
         default void initialStates(long count) {
         }
+
+        /** Is told that the states which are found from now on lie one level deeper. */
+        default void levelBegins() {
+        }
+
+        /** Returns whether the search is to end as at its time limit. It is asked before each level, and about once a second. */
+        default boolean wantsEnd(Duration elapsed, int level) {
+            return false;
+        }
     }
 
     /**

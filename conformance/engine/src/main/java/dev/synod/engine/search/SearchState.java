@@ -104,6 +104,13 @@ final class SearchState {
         }
     }
 
+    /** Ends the search if its listener says so. */
+    void endIfWanted() {
+        if (options.progress().wantsEnd(elapsed(), depth + 1)) {
+            suspend(Stop.outOfTime());
+        }
+    }
+
     void throwIfStopped() {
         Stop known = stop.get();
         if (known != null) {

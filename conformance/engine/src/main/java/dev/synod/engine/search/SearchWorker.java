@@ -108,6 +108,13 @@ final class SearchWorker implements Successors {
         search.model.requireComplete(state);
         space.load(state, pendingCount == 0 ? null : pending[pendingCount - 1].state, buffer());
         accept(0);
+        if (store.queueCheck != null) {
+            long known = search.distinct.sum();
+            settle();
+            if (search.distinct.sum() > known) {
+                store.queueCheck.test(state, 1, false);
+            }
+        }
         space.level(1);
         String property = space.checks.ofInitial(state);
         if (property != null) {
@@ -185,6 +192,9 @@ final class SearchWorker implements Successors {
         if (steps == before && search.model.deadlock()) {
             settleParents();
             throw new Stop(Verdict.DEADLOCK, "deadlock", List.of(space.values(from)));
+        } else if (store.queueCheck != null) {
+            settleParents();
+            store.queueCheck.test(space.values(from), depth, steps == before);
         } else if (parent == PARENTS - 1) {
             settleParents();
         }
@@ -273,6 +283,7 @@ final class SearchWorker implements Successors {
     private void settleParents() {
         settle();
         advanceTo(parent);
+        publish();
         for (int i = 0; labeller != null && i <= parent; i++) {
             PackedState state = parents[i];
             labeller.label(atom -> atoms().holdsIn(atom, state), graph);

@@ -47,6 +47,7 @@ final class StateStore implements AutoCloseable {
     final List<Plan> plans;
     final long[][] coverage;
     final boolean keepsGraph;
+    final @Nullable QueueCheck queueCheck;
     final StateGraph.Steps graph;
     /** The memory in which the graph is analyzed. */
     final IntPages analysis;
@@ -76,7 +77,8 @@ final class StateStore implements AutoCloseable {
         budgets = search.options.budgets();
         plans = search.options.coverage() && !model.behaviour().next().isEmpty() ? model.actions().plans() : List.of();
         coverage = new long[plans.size()][2];
-        keepsGraph = search.options.liveness() && !model.liveness().isEmpty();
+        queueCheck = search.options.liveness() && QueueCheck.appliesTo(model) ? new QueueCheck(search) : null;
+        keepsGraph = search.options.liveness() && !model.liveness().isEmpty() && queueCheck == null;
         graphFile = new SpillFile(search.options);
         graph = new StateGraph.Steps(new IntPages((long) (search.options.memoryBytes() * FOR_STEPS), graphFile::map));
         analysis = new IntPages((long) (search.options.memoryBytes() * FOR_ANALYSIS), graphFile::map);

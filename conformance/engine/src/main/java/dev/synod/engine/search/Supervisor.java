@@ -57,6 +57,7 @@ final class Supervisor {
                     search.suspend(Stop.outOfTime());
                 } else if (polls % POLLS_BETWEEN_REPORTS == 0) {
                     search.options.progress().accept(search.counts());
+                    search.endIfWanted();
                 }
                 if (search.options.saving() != null) {
                     search.reserve.keep();

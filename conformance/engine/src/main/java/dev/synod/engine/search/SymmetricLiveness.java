@@ -21,7 +21,7 @@ public final class SymmetricLiveness {
 
     /** Returns whether a model is of this kind, has no view, and has a small group. */
     public static boolean appliesTo(Model model) {
-        return !model.liveness().isEmpty() && !model.symmetry().isEmpty() && model.view() == null
+        return !model.liveness().isEmpty() && !model.symmetry().isEmpty() && model.view() == null && !QueueCheck.appliesTo(model)
                 && new StateIdentity(model, new Evaluator(model.engine())).group().size() <= LARGEST_GROUP;
     }
 

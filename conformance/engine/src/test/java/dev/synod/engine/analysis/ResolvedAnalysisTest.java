@@ -91,7 +91,7 @@ class ResolvedAnalysisTest {
     }
 
     private static ModelFacts facts(String module, String config) throws ModelAnalysis.Unavailable {
-        return ANALYSIS.of(folder.resolve(module + ".tla"), Configuration.parse("M.cfg", config), List.of());
+        return ANALYSIS.of(folder.resolve(module + ".tla"), Configuration.parse("M.cfg", config), List.of(), folder);
     }
 
     private static void assertSays(ModelFacts facts, String expected) {

@@ -9,6 +9,7 @@ import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.Outcome;
+import dev.synod.tlc.diagnostic.ModelDiagnostic;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.State;
@@ -42,7 +43,8 @@ public final class CounterexampleFile {
         Path file = folder.resolve(name + ".ndjson");
         List<Map<String, TlaValue>> states = report.result().stream().flatMap(result -> result.states().stream()).map(State::variables)
                 .toList();
-        if (states.isEmpty()) {
+        // The user's log is the counterexample of a trace specification.
+        if (states.isEmpty() || ModelDiagnostic.rejectsEvent(report)) {
             if (report.upToDate() && report.outcome().orElseThrow().behaviourLength() > 0) {
                 return report.with("the counterexample was not written, because the model is up to date; run it again to get the file");
             } else if (report.outcome().isPresent()) {

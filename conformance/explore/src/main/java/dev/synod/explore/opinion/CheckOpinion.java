@@ -3,6 +3,7 @@ package dev.synod.explore.opinion;
 import dev.synod.engine.State;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelLoader;
+import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.search.ModelSearch;
 import dev.synod.engine.search.SearchOptions;
 import dev.synod.engine.search.SearchResult;
@@ -84,7 +85,7 @@ public final class CheckOpinion {
                     .matches("(?s).*\\b_P(OSSIBLE|ERIODIC)\\b.*"))) {
                 return report.with("no second opinion: postconditions are not evaluated");
             }
-            Model model = ModelLoader.load(report.model().module(), configuration, library);
+            Model model = ModelLoader.load(ModuleSource.of(report.model().module(), library), configuration, report.model().folder());
             boolean liveness = !model.liveness().isEmpty() && (tlc.kind() == ResultKind.SUCCESS
                     || tlc.kind() == ResultKind.LIVENESS_FAILURE);
             SearchResult own = ModelSearch.run(model,

@@ -12,7 +12,7 @@ public interface ModelAnalysis {
     /** Returns a new analysis by the engine, or one that fails if the engine is not on the class path. */
     static ModelAnalysis load() {
         return ServiceLoader.load(ModelAnalysis.class, ModelAnalysis.class.getClassLoader()).findFirst()
-                .orElse((module, configuration, library) -> {
+                .orElse((module, configuration, library, folder) -> {
                     throw new Unavailable("dev.synod:synod-engine is not on the class path", false);
                 });
     }
@@ -26,9 +26,10 @@ public interface ModelAnalysis {
      * Analyzes a model.
      *
      * @param library folders and jars with other modules
+     * @param folder  where the relative paths start of the files that the model reads
      * @throws Unavailable if the modules do not parse, or the configuration does not fit them
      */
-    ModelFacts of(Path module, Configuration configuration, List<Path> library) throws Unavailable;
+    ModelFacts of(Path module, Configuration configuration, List<Path> library, Path folder) throws Unavailable;
 
     /** A model cannot be analyzed. */
     final class Unavailable extends Exception {

@@ -112,6 +112,7 @@ public enum FindingKind {
     PAIRED_MODULE(Severity.NOTE),
     FAILED_POSTCONDITION(Severity.NOTE),
     CAUSE(Severity.NOTE),
+    REJECTED_EVENT(Severity.NOTE),
     PROPERTY_COMMENT(Severity.NOTE),
     CHANGED_COUNTS(Severity.NOTE),
     CHECKED_WITHOUT_SYMMETRY(Severity.NOTE);

@@ -78,13 +78,22 @@ public sealed interface Expr {
 
         @Override
         public Level level() {
-            return asksForLevel() ? Level.STATE : highest(symbol.level(), levelParts());
+            return asksForLevel() || asksForQueue() ? Level.STATE : highest(symbol.level(), levelParts());
         }
 
         /** Returns whether this is {@code TLCGet("level")}, which depends on the state although it mentions no variable. */
         public boolean asksForLevel() {
+            return asksFor("level");
+        }
+
+        /** Returns whether this is {@code TLCGet("queue")}, which also differs from state to state. */
+        public boolean asksForQueue() {
+            return asksFor("queue");
+        }
+
+        private boolean asksFor(String register) {
             return symbol instanceof Definition definition && definition.is("TLC", "TLCGet")
-                    && arguments.get(arguments.size() - 1) instanceof Literal key && key.value().equals("level");
+                    && arguments.get(arguments.size() - 1) instanceof Literal key && key.value().equals(register);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.synod.tlc.check;
 
 import dev.synod.spec.analysis.ModelAnalysis;
+import dev.synod.spec.analysis.ReadInputs;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.ModelRun;
@@ -9,6 +10,7 @@ import dev.synod.tlc.UnsupportedByToolException;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.ModelSearcher.Attempts;
+import dev.synod.tlc.engine.EngineAdvice;
 import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.graph.StateGraph;
 import dev.synod.tlc.graph.SvgDrawing;
@@ -84,6 +86,7 @@ public final class Checker {
     private volatile ExecutorService threads;
     private volatile boolean stopped;
     private volatile ModelAnalysis analysis;
+    private final EngineAdvice advice = new EngineAdvice(EngineAdvice.LONG_RUN);
     private boolean mutants;
     private boolean confined;
     private volatile Vacuity vacuity = Vacuity.of(false, false);
@@ -447,11 +450,14 @@ public final class Checker {
         CheckedModel report = Comparison.judge(CheckedModel.of(model, outcome, warnings, Optional.of(result)),
                 Comparison.Figures.of(attempts.run()), review.doubt(outcome, warnings)).withLog(Optional.of(result.details().log()))
                 .withAlgorithms(review.algorithms());
+        if (report.failed()) {
+            report = report.with(attempts.found().notes());
+        }
         if (attempts.note().isPresent()) {
             report = report.with(attempts.note().get());
         }
         if (recordable) {
-            remember(report, run, inputs);
+            remember(report, run, inputs, attempts.found().read());
         }
         if (settings.options().search().isEmpty() && !optioned.options().changeResults()) {
             LastRun.record(lastRunFile(model), report, inputs);
@@ -565,6 +571,8 @@ public final class Checker {
         MachineShares.Share share = machines.filter(these -> these.accept(run)).isPresent() ? shares.least(run)
                 : shares.fair(model, run, workersAreOpen);
         shares.reserve(share);
+        Optional<Thread> advising = engine.isPresent() || mutants ? Optional.empty()
+                : Optional.of(advice.beside(run, log, note -> tell(() -> listener.note(model, note))));
         try {
             tell(() -> listener.running(model));
             ModelSearcher searcher = new ModelSearcher(model, settings, machines, () -> stopped, note -> {
@@ -581,20 +589,21 @@ public final class Checker {
                 }
             });
         } finally {
+            advising.ifPresent(Thread::interrupt);
             shares.release(share);
         }
     }
 
     /** Records a verdict as expected, unless an input may be missing from the hash or has changed meanwhile. */
-    private void remember(CheckedModel report, ModelRun run, InputDigest before) throws IOException {
+    private void remember(CheckedModel report, ModelRun run, InputDigest before, Optional<ReadInputs> read) throws IOException {
         Model model = report.model();
         boolean sure = report.verdict() == ModelVerdict.AS_EXPECTED
                 && model.expectation().result() != ExpectedResult.UNKNOWN
-                && before.pure()
+                && (before.pure() || read.isPresent())
                 && before.covers(report.result().orElseThrow().details().modules())
                 && InputDigest.of(model, run, settings.tools()).hash().equals(before.hash());
         if (sure) {
-            cache.record(report, before);
+            cache.record(report, before, read);
         } else {
             cache.forget(model);
         }

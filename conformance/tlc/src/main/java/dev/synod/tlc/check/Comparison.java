@@ -1,5 +1,6 @@
 package dev.synod.tlc.check;
 
+import dev.synod.spec.config.ConfigParser;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.Checkpoints;
@@ -133,7 +134,8 @@ final class Comparison {
             return Optional.empty();
         }
         ConfigFile config = ConfigFile.parse(model.config().text());
-        return !config.behaviour() || !config.invariants().isEmpty() || !config.properties().isEmpty() ? Optional.empty()
+        boolean hasPostcondition = !ConfigParser.parse(model.config().text()).names("POSTCONDITION").isEmpty();
+        return !config.behaviour() || !config.invariants().isEmpty() || !config.properties().isEmpty() || hasPostcondition ? Optional.empty()
                 : Optional.of("the configuration names no invariant and no property, so that only " + (config.deadlock()
                         ? "deadlocks and errors were" : "errors were") + " looked for");
     }

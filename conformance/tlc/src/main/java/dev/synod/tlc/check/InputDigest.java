@@ -56,6 +56,7 @@ record InputDigest(String hash, boolean pure, Set<String> modules, String source
                 .add("options", String.join("\n", run.options()))
                 .add("distribution", run.distribution().toString())
                 .add("search", run.search().toString())
+                .add("folder", scan.pure() ? "" : model.folder().toAbsolutePath().toString())
                 .add("mode", model.mode().toString())
                 .add("expectation", model.expectation() + " " + model.workers());
         return new InputDigest(hash.hex(), scan.pure(), Set.copyOf(scan.names()), sources);

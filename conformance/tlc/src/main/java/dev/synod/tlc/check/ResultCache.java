@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.synod.files.OutputFile;
+import dev.synod.spec.analysis.ReadInputs;
 import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
@@ -27,8 +28,8 @@ final class ResultCache {
 
     private final Path folder;
 
-    /** One recorded outcome with its warnings, and the hash of the inputs that it belongs to. */
-    record Entry(String inputs, Outcome outcome, List<Finding> findings) { }
+    /** One recorded outcome with its warnings, and the hash of the inputs that it belongs to. What it read is null if not known. */
+    record Entry(String inputs, Outcome outcome, List<Finding> findings, ReadInputs read) { }
 
     ResultCache(Path folder) {
         this.folder = folder;
@@ -37,23 +38,24 @@ final class ResultCache {
     /** Returns the outcome recorded for a model with these very inputs. */
     Optional<Entry> find(Model model, InputDigest inputs) {
         Path file = file(model);
-        if (!inputs.pure() || !Files.isRegularFile(file)) {
+        if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
         try {
             Entry entry = Mapper.JSON.readValue(file.toFile(), Entry.class);
             boolean valid = entry.inputs() != null && entry.inputs().equals(inputs.hash()) && entry.outcome() != null
                     && entry.findings() != null && Comparison.of(model, entry.outcome()).verdict() == ModelVerdict.AS_EXPECTED;
-            return valid ? Optional.of(entry) : Optional.empty();
+            boolean current = inputs.pure() || entry.read() != null && entry.read().areCurrent();
+            return valid && current ? Optional.of(entry) : Optional.empty();
         } catch (IOException | RuntimeException e) {
             return Optional.empty();
         }
     }
 
     /** Records an outcome. The file appears whole or not at all. */
-    void record(CheckedModel checked, InputDigest inputs) throws IOException {
-        OutputFile.write(file(checked.model()),
-                Mapper.JSON.writeValueAsBytes(new Entry(inputs.hash(), checked.outcome().orElseThrow(), checked.warnings())));
+    void record(CheckedModel checked, InputDigest inputs, Optional<ReadInputs> read) throws IOException {
+        Entry entry = new Entry(inputs.hash(), checked.outcome().orElseThrow(), checked.warnings(), read.orElse(null));
+        OutputFile.write(file(checked.model()), Mapper.JSON.writeValueAsBytes(entry));
     }
 
     /** Loads what recording needs. */

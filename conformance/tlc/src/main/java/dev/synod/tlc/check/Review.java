@@ -55,7 +55,8 @@ final class Review {
     synchronized Optional<ModelFacts> facts() {
         if (facts == null && failure == null) {
             try {
-                facts = analysis.of(model.module(), Configuration.parse(model.config().place(), model.config().text()), library);
+                Configuration configuration = Configuration.parse(model.config().place(), model.config().text());
+                facts = analysis.of(model.module(), configuration, library, model.folder());
             } catch (ModelAnalysis.Unavailable e) {
                 failure = e;
             } catch (UnusableInputException e) {

@@ -51,6 +51,8 @@ final class VacuityRun {
     private final ModelRun run;
     private final CheckSettings settings;
     private final ExerciseCache cache;
+    /** Whether the model depends only on what the record has a hash of, and not on files or the environment. */
+    private final boolean pure;
     private final Supplier<Review> review;
     private @Nullable ModelFiles files;
     private @Nullable VacuityAnalysis analysis;
@@ -65,6 +67,7 @@ final class VacuityRun {
         this.run = run;
         this.settings = settings;
         this.review = review;
+        this.pure = inputs.pure();
         this.cache = new ExerciseCache(settings.work().resolve("vacuity").resolve(WorkFiles.nameOf(given) + ".json"), inputs.hash());
     }
 
@@ -81,7 +84,7 @@ final class VacuityRun {
     /** Analyzes the model briefly, or recalls its analysis if the model is up to date. */
     void begin(Optional<Review> running) throws IOException {
         readFiles();
-        exercise = running.isPresent() ? null : cache.find(ResultCache.Mapper.JSON).orElse(null);
+        exercise = running.isPresent() || !pure ? null : cache.find(ResultCache.Mapper.JSON).orElse(null);
         recalled = exercise != null;
         if (!recalled) {
             attempt(() -> {

@@ -25,7 +25,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ModelDiagnostic {
     /** The notes that have rows of their own here, and that a table of results leaves out. */
-    public static final Set<FindingKind> OWN_ROWS = Set.of(FindingKind.CAUSE, FindingKind.PROPERTY_COMMENT, FindingKind.CHANGED_COUNTS);
+    public static final Set<FindingKind> OWN_ROWS = Set.of(FindingKind.CAUSE, FindingKind.PROPERTY_COMMENT, FindingKind.CHANGED_COUNTS,
+            FindingKind.REJECTED_EVENT);
 
     private static final int STEPS = 20;
     private static final int MOST_WRAPPED_LINES = 3;
@@ -90,6 +91,11 @@ public final class ModelDiagnostic {
                 && report.notes().stream().anyMatch(note -> note.kind() == FindingKind.CHANGED_COUNTS);
     }
 
+    /** Returns whether a trace specification has failed at a known event. The steps before it are then shown only on request. */
+    public static boolean rejectsEvent(CheckedModel report) {
+        return report.notes().stream().anyMatch(note -> note.kind() == FindingKind.REJECTED_EVENT);
+    }
+
     private void changedCounts() {
         report.reasons().stream().skip(1).forEach(reason -> row("also", reason));
         if (report.model().expectation().result() != ExpectedResult.SUCCESS) {
@@ -102,10 +108,13 @@ public final class ModelDiagnostic {
         report.result().flatMap(CounterexampleText::property).ifPresent(property -> row("property", report.withAssertionLines(property)));
         notes(FindingKind.PROPERTY_COMMENT).forEach(comment -> wrapped("comment", comment.message()));
         notes(FindingKind.CAUSE).forEach(this::cause);
+        notes(FindingKind.REJECTED_EVENT).forEach(this::cause);
         report.outcome().ifPresent(this::error);
-        report.result().ifPresent(this::counterexample);
+        if (whole || !rejectsEvent(report)) {
+            report.result().ifPresent(this::counterexample);
+        }
         report.warnings().stream().filter(warning -> warning.kind() == FindingKind.CAUSE && !report.upToDate()).findFirst()
-                .ifPresent(logLine -> row("note", logLine.toString()));
+                .filter(logLine -> !rejectsEvent(report)).ifPresent(logLine -> row("note", logLine.toString()));
         if (report.verdict() == ModelVerdict.UNEXPECTED || failsOnlyIfStrict(report)) {
             report.reasons().stream().skip(1).forEach(reason -> row("also", reason));
         }

@@ -19,6 +19,8 @@ public interface EngineRunner {
     String TOOL = "Synod's engine";
     /** The note on a search that needed no fingerprints. */
     String STORED_EXACTLY = "states were stored exactly: no collision is possible";
+    /** The advice to check a model with the engine. */
+    String HOW_TO_USE = "Check it with --engine synod (in Maven, -Dsynod.engine=synod)";
 
     /** Returns the runner on the class path, or one that declines every model. */
     static EngineRunner load() {

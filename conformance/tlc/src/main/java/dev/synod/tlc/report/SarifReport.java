@@ -201,7 +201,8 @@ public final class SarifReport {
                 .ifPresent(outcome -> parts.add((outcome.place() == null ? "" : outcome.place() + ": ")
                         + outcome.message().strip()));
         report.notes().stream().filter(note -> note.kind() == FindingKind.PROPERTY_COMMENT).map(Finding::message).forEach(parts::add);
-        report.findings().stream().filter(finding -> finding.kind() == FindingKind.CAUSE).forEach(cause -> parts.add(cause.toString()));
+        report.findings().stream().filter(finding -> finding.kind() == FindingKind.CAUSE || finding.kind() == FindingKind.REJECTED_EVENT)
+                .forEach(cause -> parts.add(cause.toString()));
         parts.add("Rerun: " + again.apply(report));
         return String.join("\n", parts);
     }

@@ -1,0 +1,135 @@
+package dev.synod.engine.model;
+
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.model.ConjunctSearch.DeadEnd;
+import dev.synod.engine.model.ConjunctSearch.Progress;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Position;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds the event of a log at which a trace specification is stuck, and the conjuncts that come closest to matching it. */
+@NullMarked
+public final class RejectedEvent {
+    private static final int MOST_CAUSES = 3;
+    private static final int LONGEST_ARGUMENT = 30;
+    private static final Comparator<Progress> FURTHER = Comparator.comparingInt(Progress::onEvent).thenComparingInt(Progress::conjuncts);
+
+    /**
+     * An event and why no step matches it.
+     *
+     * @param place   its file and line
+     * @param matches the number of different states after steps that do match it. If there are any, there are no causes
+     */
+    public record Found(String place, Value event, int matches, List<Culprit> causes) {
+    }
+
+    private final Model model;
+    private final Evaluator evaluator;
+    private final int level;
+    /** The dead ends that have come furthest, at different conjuncts. */
+    private final Map<Position, DeadEnd> closest = new LinkedHashMap<>();
+    private final Set<State> matching = new HashSet<>();
+    private Progress furthestEnd = Progress.NONE;
+    private Progress furthestMatch = Progress.NONE;
+
+    private RejectedEvent(Model model, Evaluator evaluator, int level) {
+        this.model = model;
+        this.evaluator = evaluator;
+        this.level = level;
+    }
+
+    /** Examines some states of one level. Returns nothing if their steps read no event, as at the end of the log. */
+    public static Optional<Found> in(List<State> states, int level, Model model, Evaluator evaluator) {
+        RejectedEvent search = new RejectedEvent(model, evaluator, level);
+        states.forEach(search::examine);
+        return search.result();
+    }
+
+    private void examine(State state) {
+        List<Item> step = new ArrayList<>(model.behaviour().next());
+        model.actionConstraints().forEach(constraint -> step.add(new Item(constraint, model.engine().top())));
+        evaluator.watch().level(level);
+        new ConjunctSearch(evaluator, state, this::offer, (to, progress) -> constrain(state, to, progress))
+                .search(step, model.engine().unknown(), Progress.NONE);
+    }
+
+    private void constrain(State from, State to, Progress progress) {
+        List<Item> constraints = model.constraints().stream().map(constraint -> new Item(constraint, model.engine().top())).toList();
+        evaluator.watch().level(level + 1);
+        new ConjunctSearch(evaluator, to, this::offer, (none, whole) -> match(from, to, whole))
+                .search(constraints, model.engine().unknown(), progress);
+        evaluator.watch().level(level);
+    }
+
+    private void match(State from, State to, Progress progress) {
+        if (progress.onEvent() > 0 && !to.equals(from)) {
+            matching.add(to);
+            furthestMatch = Collections.max(List.of(furthestMatch, progress), FURTHER);
+        }
+    }
+
+    private void offer(DeadEnd end) {
+        int order = FURTHER.compare(end.progress(), furthestEnd);
+        if (end.progress().event() == null || order < 0) {
+            return;
+        } else if (order > 0) {
+            closest.clear();
+        }
+        furthestEnd = end.progress();
+        closest.putIfAbsent(end.goal().formula().expr().position(), end);
+    }
+
+    private Optional<Found> result() {
+        LogEvents.Event matched = furthestMatch.event();
+        if (matched != null && furthestMatch.onEvent() >= furthestEnd.onEvent()) {
+            return Optional.of(new Found(matched.place(), matched.value(), matching.size(), List.of()));
+        }
+        return closest.values().stream().findFirst().map(first -> first.progress().event()).map(event -> {
+            List<Culprit> causes = closest.values().stream().filter(end -> event.equals(end.progress().event()))
+                    .limit(MOST_CAUSES).map(this::culprit).toList();
+            return new Found(event.place(), event.value(), 0, causes);
+        });
+    }
+
+    private Culprit culprit(DeadEnd end) {
+        Descent step = end.step();
+        Item conjunct = end.goal().formula();
+        evaluator.watch().level(end.level());
+        Culprit culprit = new FalseConjunct(evaluator, step.from(), step.to()).of(conjunct).orElseGet(() -> described(conjunct, step));
+        List<Item> calls = end.goal().calls();
+        for (int i = calls.size() - 1; i >= 0; i--) {
+            Item call = calls.get(i);
+            Definition callee = model.engine().definition(call.expr());
+            culprit = callee == null ? culprit : culprit.in(shown(callee, call, step));
+        }
+        return culprit;
+    }
+
+    /** An argument is shown by its value only if that is short, since it is often a whole message or event. */
+    private static String shown(Definition callee, Item call, Descent step) {
+        List<String> arguments = call.expr().parts().stream()
+                .map(argument -> Optional.ofNullable(step.value(argument, call.context())).map(ValueText::brief)
+                        .filter(text -> text.length() <= LONGEST_ARGUMENT).orElseGet(() -> step.text(argument))).toList();
+        return callee.name() + (arguments.isEmpty() ? "" : "(" + String.join(", ", arguments) + ")");
+    }
+
+    /** A conjunct that assigns variables has no truth value yet. */
+    private Culprit described(Item conjunct, Descent step) {
+        Diagnosis.Described cause = new Diagnosis(evaluator, Diagnosis.Wording.PLAIN)
+                .describe(conjunct, step.from(), new Diagnosis.Step(step.to(), step.to()));
+        return new Culprit(cause.text(), cause.position(), cause.reason());
+    }
+}
