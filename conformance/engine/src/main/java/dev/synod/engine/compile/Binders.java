@@ -84,8 +84,9 @@ final class Binders {
         }
         Term[] sets = unit.sets(bind, scope, mode);
         if (!unit.traced) {
+            int setSlots = unit.allocate(sets.length);
             Pattern[] patterns = unit.patterns(bind, scope);
-            return Quantifier.nested(bind, sets, patterns, inner.apply(patterns[patterns.length - 1].scope()));
+            return Quantifier.nested(bind, sets, setSlots, patterns, inner.apply(patterns[patterns.length - 1].scope()));
         }
         List<Expr.Range> ranges = new ArrayList<>(bind.ranges());
         Collections.reverse(ranges);
@@ -189,7 +190,7 @@ final class Binders {
         return (f, images) -> {
             SetValue[] values = new SetValue[sets.length];
             for (int i = 0; i < values.length; i++) {
-                values[i] = SetValue.cast(sets[i].eval(f));
+                values[i] = Sets.forLoop(SetValue.cast(sets[i].eval(f)));
             }
             collect(f, values, patterns, 0, body, images);
         };

@@ -33,19 +33,23 @@ final class Quantifier {
         this.position = position;
     }
 
-    /** Returns the term of a quantifier with several sets. A model check varies the first symbol fastest, as TLC does. */
-    static Term nested(Expr.Bind bind, Term[] sets, Unit.Pattern[] patterns, Term body) {
+    /**
+     * Returns the term of a quantifier with several sets. A model check varies the first symbol fastest, as TLC does.
+     *
+     * @param setSlots the first of the slots in which it keeps the sets, so that an inner loop does not evaluate its set again
+     */
+    static Term nested(Expr.Bind bind, Term[] sets, int setSlots, Unit.Pattern[] patterns, Term body) {
         boolean wanted = bind.binder() == Binder.EXISTS;
         Term asWritten = body;
         for (int i = sets.length - 1; i >= 0; i--) {
             asWritten = new Quantifier(patterns[i], asWritten, wanted, bind.position()).over(sets[i]);
         }
         Quantifier innermost = new Quantifier(patterns[0], body, wanted, bind.position());
-        Term reversed = innermost.over(sets[0]);
+        Term reversed = innermost.over(new Term.Slot(setSlots));
         for (int i = 1; i < sets.length; i++) {
-            reversed = new Quantifier(patterns[i], reversed, wanted, bind.position()).over(sets[i]);
+            reversed = new Quantifier(patterns[i], reversed, wanted, bind.position()).over(new Term.Slot(setSlots + i));
         }
-        return innermost.inEitherOrder(sets, reversed, asWritten);
+        return innermost.inEitherOrder(sets, setSlots, reversed, asWritten);
     }
 
     /** Evaluates all sets of a quantifier, so that an empty one cannot hide that another is undefined. Returns whether they are finite. */
@@ -59,13 +63,24 @@ final class Quantifier {
         return true;
     }
 
-    private Term.Guard inEitherOrder(Term[] sets, Term reversed, Term asWritten) {
+    private static boolean storeIfEnumerable(Frame f, Term[] sets, int setSlots) {
+        for (int i = 0; i < sets.length; i++) {
+            SetValue set = Sets.forLoop(SetValue.cast(sets[i].eval(f)));
+            if (!set.isEnumerable()) {
+                return false;
+            }
+            f.slots[setSlots + i] = set;
+        }
+        return true;
+    }
+
+    private Term.Guard inEitherOrder(Term[] sets, int setSlots, Term reversed, Term asWritten) {
         return f -> {
             if (!f.watch.isStrict()) {
                 return asWritten.test(f);
             }
             try {
-                return (areEnumerable(f, sets) ? reversed : asWritten).test(f);
+                return (storeIfEnumerable(f, sets, setSlots) ? reversed : asWritten).test(f);
             } catch (EvalException e) {
                 // A set may be undefined only where an earlier one is empty.
                 EvalException failure = recovered(null, e);

@@ -80,8 +80,15 @@ final class CommunityOperators {
     }
 
     private static Value extreme(Operator.Arguments a, String name, BinaryOperator<IntValue> better) {
-        return elements(a.set(0)).map(IntValue::cast).reduce(better)
-                .orElseThrow(() -> new EvalException.Undefined(name + " of the empty set is undefined"));
+        ArraySet all = a.set(0).explicit();
+        if (all.isEmpty()) {
+            throw new EvalException.Undefined(name + " of the empty set is undefined");
+        }
+        IntValue best = IntValue.cast(all.get(0));
+        for (int i = 1; i < all.size(); i++) {
+            best = better.apply(best, IntValue.cast(all.get(i)));
+        }
+        return best;
     }
 
     private static Operator bitwise(BinaryOperator<BigInteger> operation) {

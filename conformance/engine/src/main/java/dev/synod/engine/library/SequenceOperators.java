@@ -36,14 +36,25 @@ final class SequenceOperators {
                 return slice(a, sequence, 1, requireItems(length(a, sequence), "Tail"));
             };
             case "SubSeq" -> SequenceOperators::subSequence;
-            case "SelectSeq" -> a -> TupleValue.of(Arrays.stream(a.sequence(0).values())
-                    .filter(item -> BoolValue.truth(a.invoke(1, item))).toArray(Value[]::new));
+            case "SelectSeq" -> SequenceOperators::selected;
             case "\\o" -> a -> {
                 Value first = a.get(0);
                 return Atom.isString(first) ? a.string(a.text(first) + a.text(a.get(1))) : TupleValue.sequence(first).concat(a.sequence(1));
             };
             default -> null;
         };
+    }
+
+    private static Value selected(Operator.Arguments a) {
+        TupleValue sequence = a.sequence(0);
+        Value[] kept = new Value[sequence.size()];
+        int count = 0;
+        for (int i = 0; i < kept.length; i++) {
+            if (BoolValue.truth(a.invoke(1, sequence.item(i)))) {
+                kept[count++] = sequence.item(i);
+            }
+        }
+        return count == kept.length ? sequence : TupleValue.of(Arrays.copyOf(kept, count));
     }
 
     private static int length(Operator.Arguments a, Value sequence) {

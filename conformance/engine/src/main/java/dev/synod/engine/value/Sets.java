@@ -117,7 +117,7 @@ public final class Sets {
 
     /** Returns the elements of a set that pass a test. */
     public static ArraySet collect(SetValue set, Predicate<Value> test) {
-        if (set instanceof ArraySet array) {
+        if (forLoop(set) instanceof ArraySet array) {
             return array.filter(test);
         }
         Builder kept = new Builder();
