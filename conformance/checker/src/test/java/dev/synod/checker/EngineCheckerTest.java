@@ -237,10 +237,10 @@ class EngineCheckerTest {
     @Tag("sweep")
     @Test
     void aDeclinedModelGoesToTlc() throws Exception {
-        ModelReport report = check("INVARIANT Shallow", Expectation.success(), ModelChecker.SYNOD);
+        ModelReport report = check("INVARIANT Shallow _POSSIBLE Low", Expectation.success(), ModelChecker.SYNOD);
 
         assertThat(report.outcome().orElseThrow().kind()).isEqualTo(ResultKind.SAFETY_FAILURE);
-        assertThat(report.notes()).anyMatch(note -> note.startsWith("checked by TLC, because the reference evaluator cannot confirm"));
+        assertThat(report.notes()).anyMatch(note -> note.startsWith("checked by TLC, because the engine does not support _POSSIBLE"));
     }
 
     @Test

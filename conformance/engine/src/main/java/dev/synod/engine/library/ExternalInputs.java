@@ -67,7 +67,6 @@ public final class ExternalInputs {
     Value environment() {
         ArraySet names = ArraySet.of(System.getenv().keySet().stream().<Value>map(atoms::string).toList());
         SetValue domain = new ObservedSet(names, "DOMAIN IOEnv", this::noteVariable, () -> listsVariables = true);
-        // Lazy, so that an error about a missing variable does not print the values of the others.
         return new LazyFunction(domain, (self, name) -> atoms.string(Objects.requireNonNull(System.getenv(Atom.string(name)))));
     }
 

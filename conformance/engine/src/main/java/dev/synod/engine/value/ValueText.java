@@ -15,10 +15,12 @@ public final class ValueText {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*");
 
     private final StringBuilder text = new StringBuilder();
+    private final boolean isForMessage;
     private double budget;
 
     private ValueText(int budget) {
         this.budget = budget;
+        this.isForMessage = budget < WHOLE;
     }
 
     /** Returns the text of a value, with at most a few thousand elements. */
@@ -82,8 +84,13 @@ public final class ValueText {
         return this;
     }
 
+    /** The environment may have secrets, which must not get into logs and reports. */
+    private boolean isHidden(SetValue set) {
+        return isForMessage && set instanceof ObservedSet;
+    }
+
     private void set(SetValue set) {
-        if (set instanceof Interval || set.bound() > Math.max(budget, BRIEF)) {
+        if (set instanceof Interval || isHidden(set) || set.bound() > Math.max(budget, BRIEF)) {
             text.append(set instanceof LazySet lazy ? lazy.rule() : "a set of " + set.cardinality() + " elements");
         } else {
             budget -= set.bound();
@@ -92,7 +99,7 @@ public final class ValueText {
     }
 
     private void function(FunctionValue function) {
-        if (function.domain().bound() > Math.max(budget, BRIEF)) {
+        if (isHidden(function.domain()) || function.domain().bound() > Math.max(budget, BRIEF)) {
             text.append(function instanceof LazyFunction ? "a function on " + function.domain()
                     : "a function with " + function.domain().cardinality() + " arguments");
             return;
