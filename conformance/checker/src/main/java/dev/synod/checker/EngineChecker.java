@@ -177,6 +177,7 @@ public final class EngineChecker implements EngineRunner {
         Optional<String> doubt = mayBeMissed ? Optional.of(found.reason()) : objection(run, configuration, model, found);
         Results results = new Results(model, configuration, found);
         doubt.ifPresent(why -> results.doubt((confined ? "TLC was not run" : "TLC did not find this failure") + ", and " + why));
+        listener.reached().ifPresent(results::keep);
         if (limit.wasReached()) {
             results.endByModel();
         }

@@ -15,6 +15,7 @@ import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
+import dev.synod.spec.analysis.VacuityAnalysis;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
@@ -65,6 +66,7 @@ final class Results {
     /** Consecutive states share most of their values. */
     private final Map<Value, TlaValue> converted = new IdentityHashMap<>();
     private Optional<String> falsePostcondition = Optional.empty();
+    private Optional<VacuityAnalysis.Reached> reached = Optional.empty();
     private boolean endedByModel;
 
     Results(Model model, Configuration configuration, SearchResult found) {
@@ -90,6 +92,10 @@ final class Results {
     /** Says that the limit which the search has reached, if any, is the model's own. */
     void endByModel() {
         endedByModel = true;
+    }
+
+    void keep(VacuityAnalysis.Reached states) {
+        reached = Optional.of(states);
     }
 
     void note(Finding explanation) {
@@ -119,7 +125,7 @@ final class Results {
                     List.of(), details);
             case ASSUMPTION, ASSERTION, UNKNOWN -> failed(Objects.requireNonNull(found.failure()), behaviour, details);
         };
-        return new RunResult(result, List.copyOf(warnings), List.copyOf(notes), model.engine().inputs().read());
+        return new RunResult(result, List.copyOf(warnings), List.copyOf(notes), model.engine().inputs().read(), reached);
     }
 
     private CheckResult complete(RunDetails details) {

@@ -1,5 +1,6 @@
 package dev.synod.engine.packed;
 
+import dev.synod.engine.value.KnownShapes;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class Field {
     final Map<Value, Integer> indices = new ConcurrentHashMap<>();
+    final KnownShapes shapes = new KnownShapes();
     volatile Chunk[] chunks = {};
     volatile Value[] values = new Value[2];
     volatile int end;

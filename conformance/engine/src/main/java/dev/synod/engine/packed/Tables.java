@@ -202,7 +202,7 @@ public final class Tables {
 
     private int newSlot(Field field, Value element) {
         int slot = field.end;
-        for (int other = 0; other < slot; other++) {
+        for (int other = field.shapes.admits(element) ? slot : 0; other < slot; other++) {
             if (field.isUsed(other) && !StrictComparisons.areComparable(element, field.value(other))) {
                 return -1;
             }

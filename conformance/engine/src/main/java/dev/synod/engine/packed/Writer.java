@@ -37,6 +37,9 @@ public abstract class Writer {
             if (place.shape().form() == Shape.Form.FUNCTION) {
                 return writeParts(place, (FunctionValue) value, present != null && place.divides(present) ? (FunctionValue) present : null);
             }
+            if (value instanceof ArraySet set && present instanceof ArraySet before && writeChanges(place, set, before)) {
+                return true;
+            }
             int[] slots = slots(place.members(), value instanceof FunctionValue map ? map.keys() : ((SetValue) value).explicit());
             if (slots != null) {
                 return writeMembers(place, slots, value);
@@ -65,6 +68,38 @@ public abstract class Writer {
             }
         }
         return true;
+    }
+
+    /** Writes only the elements in which a set differs from the present one. Returns false if it must be written anew. */
+    @SuppressWarnings("ReferenceEquality")
+    private boolean writeChanges(Place place, ArraySet set, ArraySet present) {
+        Chunk[] code = chunks(place.whole());
+        if (code.length > 0 && get(code[0].position(), code[0].mask()) != 0) {
+            return false;
+        }
+        // Both are ordered by hash, and a step leaves most elements the same objects.
+        int kept = 0;
+        for (int i = 0; i < set.size(); i++) {
+            if (kept < present.size() && set.get(i) == present.get(kept)) {
+                kept++;
+            } else if (!writeMember(place.members(), set.get(i), 1)) {
+                return false;
+            }
+        }
+        for (int i = kept; i < present.size(); i++) {
+            if (!set.contains(present.get(i))) {
+                writeMember(place.members(), present.get(i), 0);
+            }
+        }
+        return true;
+    }
+
+    private boolean writeMember(Field members, Value element, int bit) {
+        int slot = tables.index(members, element);
+        if (slot >= 0) {
+            put(members.position(slot), 1, bit);
+        }
+        return slot >= 0;
     }
 
     private boolean writeMembers(Place place, int[] slots, Value value) {

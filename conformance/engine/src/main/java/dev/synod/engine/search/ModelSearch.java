@@ -143,6 +143,7 @@ public final class ModelSearch {
                 vacuous = complete && check.isVacuous();
             }
         }
+        store.reached.all().ifPresent(batches -> search.options.progress().completed(new ReachedStates(workers.get(0).space(), batches)));
         return Optional.empty();
     }
 

@@ -39,7 +39,7 @@ final class Predicates {
     @Nullable String violatedIn(PackedState state, @Nullable PackedState passed) {
         if (isEmpty) {
             return null;
-        } else if (forest != null && state.isPacked) {
+        } else if (forest != null && forest.isInUse() && state.isPacked) {
             try {
                 return compared(forest.ofState(state, passed != null && passed.isPacked ? passed : null), state, null);
             } catch (EvalException e) {
@@ -47,14 +47,15 @@ final class Predicates {
             }
         }
         state.unsure = -1;
-        return conjuncts.name(byEvaluator(state, null));
+        State before = passed == null ? null : passed.values;
+        return conjuncts.name(conjuncts.firstFalse(values.apply(state), model.engine().unknown(), before));
     }
 
     /** Returns the name of the first one that a step violates; null if there is none. */
     @Nullable String violatedOn(PackedState from, PackedState to) {
         if (isEmpty) {
             return null;
-        } else if (forest != null && from.isPacked && to.isPacked) {
+        } else if (forest != null && forest.isInUse() && from.isPacked && to.isPacked) {
             try {
                 return compared(forest.ofStep(from, to), from, to);
             } catch (EvalException e) {

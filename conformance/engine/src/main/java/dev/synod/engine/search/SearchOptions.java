@@ -2,6 +2,7 @@ package dev.synod.engine.search;
 
 import dev.synod.engine.State;
 import dev.synod.engine.tree.Budgets;
+import dev.synod.spec.analysis.VacuityAnalysis;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -40,6 +41,15 @@ public record SearchOptions(int workers, @Nullable Duration limit, long memoryBy
 
         /** Is told that the states which are found from now on lie one level deeper. */
         default void levelBegins() {
+        }
+
+        /** Returns whether the search is to keep its states for {@link #completed}. */
+        default boolean wantsStates() {
+            return false;
+        }
+
+        /** Takes all states of a search that has found no violation, unless they are too many. */
+        default void completed(VacuityAnalysis.Reached states) {
         }
 
         /** Returns whether the search is to end as at its time limit. It is asked before each level, and about once a second. */

@@ -7,6 +7,7 @@ import dev.synod.engine.search.SearchResult.Verdict;
 import dev.synod.engine.trace.Effects;
 import dev.synod.engine.tree.PackedState;
 import dev.synod.engine.tree.Successors;
+import dev.synod.engine.tree.TreeAccount;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import java.util.Arrays;
@@ -50,6 +51,7 @@ final class SearchWorker implements Successors {
     /** How many steps it has generated, and how many of these it has counted. */
     private long steps;
     private long countedSteps;
+    private long timedSteps;
 
     private final Pending[] pending = new Pending[PENDING];
     private int pendingCount;
@@ -138,7 +140,12 @@ final class SearchWorker implements Successors {
         space = store.reorganize(space, packNow);
         if (space.packs() != packed) {
             atoms = null;
+            timedSteps = steps;
         }
+    }
+
+    StateSpace space() {
+        return space;
     }
 
     /** Returns the evaluator of the atoms of the temporal properties. */
@@ -157,20 +164,33 @@ final class SearchWorker implements Successors {
     /** Expands states of the current level until none is left or a pause is wanted. */
     void expand() {
         depth = search.depth;
+        TreeAccount account = space.account();
+        if (account != null) {
+            account.resume();
+        }
         try {
             for (Batch batch = store.current.poll(number); batch != null; batch = store.current.poll(number)) {
                 while (batch.expanded < batch.size() && !search.pauseWanted) {
                     expandNext(batch);
+                    if (account != null && steps - timedSteps >= PENDING) {
+                        account.count(steps - timedSteps);
+                        timedSteps = steps;
+                    }
                 }
                 if (batch.expanded < batch.size()) {
                     store.current.of(number).putBack(batch);
                     break;
                 }
-                batch.clear();
-                spare = batch;
+                if (!store.reached.keep(batch, depth)) {
+                    batch.clear();
+                    spare = batch;
+                }
             }
             settleParents();
             flush();
+            if (account != null) {
+                account.book();
+            }
         } finally {
             publish();
         }
@@ -179,7 +199,7 @@ final class SearchWorker implements Successors {
     private void expandNext(Batch batch) {
         PackedState from = parents[++parent];
         space.level(depth);
-        load(batch, batch.expanded++, from);
+        space.load(batch, batch.expanded++, from);
         // Many steps change nothing.
         isRecent(from);
         long before = steps;
@@ -198,17 +218,6 @@ final class SearchWorker implements Successors {
         } else if (parent == PARENTS - 1) {
             settleParents();
         }
-    }
-
-    private void load(Batch batch, int row, PackedState into) {
-        batch.rows.load(row, into, space.width());
-        into.fingerprint = batch.fingerprints[row];
-        into.number = batch.numbers[row];
-        if (batch.early && space.packs()) {
-            space.load(space.values(into), null, into);
-            into.fingerprint = space.fingerprint(into, null);
-        }
-        into.unsure = batch.unsure;
     }
 
     @Override
@@ -325,7 +334,7 @@ final class SearchWorker implements Successors {
         settle(count);
         countUpTo(steps);
         publish();
-        if (store.isPackingDue()) {
+        if (store.isPackingDue(space)) {
             search.pauseWanted = true;
         }
     }

@@ -71,8 +71,7 @@ final class SimulationWorker implements Successors {
                 behaviour.add(next.get(random.nextInt(next.size())));
                 choices.clear();
                 if (behaviour.size() < depth) {
-                    Collections.shuffle(actions, random);
-                    expand(actions);
+                    expand(actions, random);
                 }
             }
         } catch (EvalException | LimitException e) {
@@ -80,12 +79,13 @@ final class SimulationWorker implements Successors {
         }
     }
 
-    /** Tries the disjuncts in order, until one has a successor within the constraints. */
-    private void expand(List<Integer> actions) {
+    /** Tries the disjuncts in a random order, until one has a successor within the constraints. */
+    private void expand(List<Integer> actions, Random random) {
         space.load(behaviour.get(behaviour.size() - 1), null, current);
         space.level(behaviour.size());
         hasSuccessor = false;
         for (int i = 0; i < actions.size() && choices.isEmpty(); i++) {
+            Collections.swap(actions, i, random.nextInt(i, actions.size()));
             space.successors(current, actions.get(i), this);
         }
         if (!hasSuccessor && search.model.deadlock()) {

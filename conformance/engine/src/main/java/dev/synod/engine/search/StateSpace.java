@@ -2,12 +2,12 @@ package dev.synod.engine.search;
 
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
+import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.compile.ForkingProgram;
 import dev.synod.engine.model.BoundAction;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.model.Plan;
-import dev.synod.engine.model.Transition;
 import dev.synod.engine.packed.Tables;
 import dev.synod.engine.tree.ActionForest;
 import dev.synod.engine.tree.Budgets;
@@ -17,6 +17,7 @@ import dev.synod.engine.tree.PackedState;
 import dev.synod.engine.tree.PredicateForest;
 import dev.synod.engine.tree.Roots;
 import dev.synod.engine.tree.Successors;
+import dev.synod.engine.tree.TreeAccount;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.Value;
 import java.util.HashSet;
@@ -51,7 +52,7 @@ final class StateSpace {
 
     private final Model model;
     private final Evaluator evaluator;
-    private final List<Plan> plans;
+    private final List<Item> disjuncts;
     private final Budgets budgets;
     private final SpotCheck ofSuccessors;
     private final SpotCheck ofFingerprints;
@@ -70,7 +71,7 @@ final class StateSpace {
     StateSpace(Model model, Evaluator evaluator, List<Plan> plans, Budgets budgets, @Nullable Packing packing) {
         this.model = model;
         this.evaluator = evaluator;
-        this.plans = plans;
+        this.disjuncts = plans.stream().map(BoundAction::whole).toList();
         this.budgets = budgets;
         steps = new ModelEvaluator(model, evaluator);
         checks = new SafetyChecks(model, evaluator);
@@ -90,8 +91,8 @@ final class StateSpace {
 
     private Learnt plant(Packing packing) {
         Learner learner = new Learner(packing.layout, budgets, evaluator);
-        List<Formula> actions = plans.isEmpty() ? List.of(Formula.of(model.behaviour().next().get(0)))
-                : plans.stream().map(BoundAction::whole).map(Formula::of).toList();
+        List<Formula> actions = disjuncts.isEmpty() ? List.of(Formula.of(model.behaviour().next().get(0)))
+                : disjuncts.stream().map(Formula::of).toList();
         Roots roots = packing.roots("actions", actions, ForkingProgram.Aim.SUCCESSORS, false, evaluator);
         return new Learnt(packing, packing.layout.tables(), learner, new ActionForest(learner, roots, model),
                 isReduced(model) ? new ClassFingerprints(model, packing, learner, evaluator, identity) : null);
@@ -106,6 +107,11 @@ final class StateSpace {
 
     boolean packs() {
         return learnt != null;
+    }
+
+    /** Returns the account of the trees; null before states are packed. */
+    @Nullable TreeAccount account() {
+        return learnt == null ? null : learnt.learner().account;
     }
 
     /** Returns the number of words that packed states use so far. */
@@ -129,6 +135,18 @@ final class StateSpace {
         } else {
             learnt.learner().pack(state, similar, into);
         }
+    }
+
+    /** Puts a state of a batch into a buffer, in the present form. */
+    void load(Batch batch, int row, PackedState into) {
+        batch.rows.load(row, into, width());
+        into.fingerprint = batch.fingerprints[row];
+        into.number = batch.numbers[row];
+        if (batch.early && packs()) {
+            load(values(into), null, into);
+            into.fingerprint = fingerprint(into, null);
+        }
+        into.unsure = batch.unsure;
     }
 
     /** Returns the odd fingerprint of a state's class. */
@@ -177,7 +195,7 @@ final class StateSpace {
         if (learnt == null || !from.isPacked) {
             byEvaluator(from, from, sink);
             return;
-        } else if (ofSuccessors.isDue()) {
+        } else if (learnt.learner().account.usesTrees() && ofSuccessors.isDue()) {
             compare(from, learnt.actions());
         }
         learnt.actions().successors(from, sink);
@@ -189,7 +207,7 @@ final class StateSpace {
     }
 
     private void byEvaluator(PackedState from, @Nullable PackedState similar, Successors sink) {
-        if (plans.isEmpty()) {
+        if (disjuncts.isEmpty()) {
             steps.successors(values(from), to -> {
                 model.requireComplete(to);
                 load(to, similar, sink.buffer());
@@ -197,16 +215,18 @@ final class StateSpace {
                 return false;
             });
         }
-        for (int action = 0; action < plans.size(); action++) {
+        for (int action = 0; action < disjuncts.size(); action++) {
             byEvaluator(from, action, similar, sink);
         }
     }
 
     private void byEvaluator(PackedState from, int action, @Nullable PackedState similar, Successors sink) {
-        for (Transition step : steps.transitions(values(from), plans.get(action))) {
-            load(step.to(), similar, sink.buffer());
+        steps.successors(List.of(disjuncts.get(action)), values(from), to -> {
+            model.requireComplete(to);
+            load(to, similar, sink.buffer());
             sink.accept(action);
-        }
+            return false;
+        });
     }
 
     /** Returns whether the constraints exclude a step from a state of some level, or an initial state. It leaves that level set. */

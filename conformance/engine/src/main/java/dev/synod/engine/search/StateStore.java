@@ -36,6 +36,9 @@ final class StateStore implements AutoCloseable {
     private static final double FOR_ANALYSIS = 0.15;
     /** A generated state costs about this part of a distinct one, unless every step is checked. */
     private static final int GENERATED_PER_STATE = 5;
+    /** Hashing so many images of a state under a symmetry costs as much as the state itself. A layout still needs its sample. */
+    private static final int IMAGES_PER_STATE = 100;
+    private static final int HEAVIEST_STATE = 8;
     /** A model of which less than this part is on the queue may be nearly finished, and must be so many times as large. */
     private static final int SHORT_QUEUE = 4;
     /** Tables that have gained more values are frozen if most states bring a new one, as with a history. */
@@ -51,6 +54,7 @@ final class StateStore implements AutoCloseable {
     final StateGraph.Steps graph;
     /** The memory in which the graph is analyzed. */
     final IntPages analysis;
+    final ExpandedBatches reached;
     SeenStates seen;
     PathLog paths;
     Frontier current;
@@ -84,6 +88,7 @@ final class StateStore implements AutoCloseable {
         analysis = new IntPages((long) (search.options.memoryBytes() * FOR_ANALYSIS), graphFile::map);
         canPack = model.behaviour().next().size() == 1 && !model.engine().variables().isEmpty();
         stepsPerState = stepsPerState(model);
+        reached = new ExpandedBatches(search.options);
         seen = emptySet();
         paths = new PathLog(search.options);
         current = newLevel();
@@ -145,14 +150,15 @@ final class StateStore implements AutoCloseable {
     }
 
     /** Returns whether the model has proved large enough for packing to start. */
-    boolean isPackingDue() {
+    boolean isPackingDue(StateSpace plain) {
         if (packing != null || !canPack) {
             return false;
         } else if (unpacked.total() > budgets.exactBytes() / 2) {
             return true;
         }
         SearchResult.Counts counts = search.counts();
-        long size = Math.max(counts.distinct(), counts.generated() / stepsPerState);
+        int weight = Math.min(HEAVIEST_STATE, 1 + plain.identity.group().size() / IMAGES_PER_STATE);
+        long size = weight * Math.max(counts.distinct(), counts.generated() / stepsPerState);
         return (counts.queued() * SHORT_QUEUE < counts.distinct() ? size / SHORT_QUEUE : size) >= budgets.packAfter();
     }
 
@@ -162,7 +168,7 @@ final class StateStore implements AutoCloseable {
      * @return the state space that replaces the first worker's
      */
     StateSpace reorganize(StateSpace space, boolean packNow) {
-        StateSpace present = packing == null && !early.isEmpty() && (packNow || isPackingDue()) ? pack(space) : space;
+        StateSpace present = packing == null && !early.isEmpty() && (packNow || isPackingDue(space)) ? pack(space) : space;
         if (hasTooManyExact()) {
             keepOnlyFingerprints();
         }

@@ -1,6 +1,7 @@
 package dev.synod.engine.tree;
 
 import dev.synod.engine.packed.Tables;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -14,10 +15,18 @@ import org.jspecify.annotations.NullMarked;
  * @param exactBytes  the memory for whole states. Beyond it, only their fingerprints are kept
  * @param factorAfter the number of misses after which a tree may be factored
  * @param thorough    whether every miss is learnt whatever that costs, and every result is compared with the plain evaluator's
+ * @param accounts    makes the account of each thread's trees
  */
 @NullMarked
 public record Budgets(int packAfter, int fewValues, int words, long tableBytes, long treeBytes, long exactBytes, int factorAfter,
-        boolean thorough) {
+        boolean thorough, Supplier<TreeAccount> accounts) {
+
+    /** Creates budgets under which time decides whether trees are used. If they are thorough, the clocks stand still. */
+    public Budgets(int packAfter, int fewValues, int words, long tableBytes, long treeBytes, long exactBytes, int factorAfter,
+            boolean thorough) {
+        this(packAfter, fewValues, words, tableBytes, treeBytes, exactBytes, factorAfter, thorough,
+                () -> thorough ? new TreeAccount(() -> 0, () -> 0) : new TreeAccount(System::nanoTime, ProcessorClock::nanos));
+    }
 
     /** Returns the budgets for some memory and threads. */
     public static Budgets of(long memory, int workers) {

@@ -60,6 +60,9 @@ abstract class Forest {
 
     /** Returns true if the walker has the leaves of a tree for a state, and false if the plain evaluator must be asked. */
     final boolean walk(LearntTree learnt, long[] words) {
+        if (!learner.account.usesTrees()) {
+            return false;
+        }
         learnt.payoff.walks++;
         return learnt.payoff.trial == 0 && learnt.cache.walk(walker, learnt.tree, words) || learn(learnt, words);
     }
@@ -94,7 +97,7 @@ abstract class Forest {
     /** Evaluates the alternative of a tree on ordinary values. The results up to an error are kept. */
     @SuppressWarnings({"ReferenceEquality", "ReturnValueIgnored"})
     final void evaluate(LearntTree learnt, State from, State to) {
-        boolean timed = learnt.payoff.trial > 0;
+        boolean timed = learnt.payoff.trial > 0 && learner.account.usesTrees();
         long start = timed ? System.nanoTime() : 0;
         int formula = learnt.root.formula();
         Prepared known = prepared;

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Packs and unpacks states, and extends all trees of one thread within their budget. */
 @NullMarked
 public final class Learner {
+    public final TreeAccount account;
     final Layout layout;
     final Budgets budgets;
     final Evaluator evaluator;
@@ -46,6 +47,7 @@ public final class Learner {
         this.layout = layout;
         this.budgets = budgets;
         this.evaluator = evaluator;
+        account = budgets.accounts().get();
         tables = layout.tables();
         packer = new Packer(layout);
         unpacker = new Unpacker(layout);

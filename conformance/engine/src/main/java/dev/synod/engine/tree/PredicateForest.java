@@ -23,6 +23,11 @@ public final class PredicateForest extends Forest {
         step = new StepWords(learner.layout);
     }
 
+    /** Returns whether the trees pay at present. If not, the predicates are faster as they are written. */
+    public boolean isInUse() {
+        return learner.account.usesTrees();
+    }
+
     /**
      * Tests a packed state.
      *

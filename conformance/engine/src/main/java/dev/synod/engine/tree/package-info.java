@@ -3,7 +3,7 @@
  *
  * <p>A formula has one tree for each alternative that is chosen before anything is read ({@code Roots}). Each thread has its own trees
  * ({@code Forest}). The plain evaluator serves a tree whose learning does not pay ({@code Payoff}). It gives the same results in the same
- * order, so that time decides nothing but speed.
+ * order, so that time decides nothing but speed. {@code TreeAccount} turns all trees off while states cost more with them than without.
  *
  * <p>An operator gets ordinary values unless {@code TracedTerms} gives it proxies, so a new one needs no change there.
  * {@code TreeDifferentialTest} compares all states with the trees forced on and under tiny budgets, and {@code SeededTreeBugsTest}

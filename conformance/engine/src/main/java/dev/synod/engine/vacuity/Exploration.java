@@ -1,12 +1,11 @@
 package dev.synod.engine.vacuity;
 
 import dev.synod.engine.model.Model;
+import dev.synod.engine.tree.ProcessorClock;
 import dev.synod.engine.vacuity.Witnesses.Node;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.resolved.Expr;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,7 +29,6 @@ final class Exploration {
     private static final int MOST_INITIAL = 5_000;
     /** On a busy machine, the processor time of a search may be so many times shorter than its elapsed time. */
     static final int SLOWDOWN = 8;
-    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final Witnesses witnesses;
     private final boolean byLevel;
@@ -51,19 +49,13 @@ final class Exploration {
 
     /** Limits the next search. The limit is processor time, so that the result depends little on what else the machine does. */
     void allow(Duration time) {
-        deadline = clock() + time.toNanos();
+        deadline = ProcessorClock.nanos() + time.toNanos();
         witnesses.limit(time.multipliedBy(SLOWDOWN));
-    }
-
-    /** Returns the processor time of this thread in nanoseconds, or else the elapsed time. */
-    static long clock() {
-        return THREADS.isCurrentThreadCpuTimeSupported() && THREADS.isThreadCpuTimeEnabled() ? THREADS.getCurrentThreadCpuTime()
-                : System.nanoTime();
     }
 
     private boolean isOver() {
         LimitException.checkInterrupt();
-        return witnesses.isDone() || clock() - deadline > 0;
+        return witnesses.isDone() || ProcessorClock.nanos() - deadline > 0;
     }
 
     /** Returns the number of distinct states that have been tested, counting no more than it can keep. */
@@ -84,10 +76,10 @@ final class Exploration {
     }
 
     private boolean begin() {
-        long halfway = clock() + (deadline - clock()) / 2;
+        long halfway = ProcessorClock.nanos() + (deadline - ProcessorClock.nanos()) / 2;
         return !witnesses.initialStates(node -> {
             add(node);
-            return waiting.size() > MOST_INITIAL || clock() - halfway > 0 || isOver();
+            return waiting.size() > MOST_INITIAL || ProcessorClock.nanos() - halfway > 0 || isOver();
         });
     }
 

@@ -4,6 +4,7 @@ import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.Variable;
 import dev.synod.engine.model.Model;
+import dev.synod.engine.tree.ProcessorClock;
 import dev.synod.engine.vacuity.Witnesses.Node;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
@@ -115,7 +116,7 @@ final class Falsification {
 
     /** Goes on for some processor time, so that the result depends little on what else the machine does. */
     void runBriefly(Duration time) {
-        run(time, Exploration::clock, time.multipliedBy(Exploration.SLOWDOWN));
+        run(time, ProcessorClock::nanos, time.multipliedBy(Exploration.SLOWDOWN));
     }
 
     /** Goes on for at most some elapsed time. */

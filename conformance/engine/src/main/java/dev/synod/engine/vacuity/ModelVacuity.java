@@ -4,6 +4,7 @@ import dev.synod.engine.library.ExternalInputs;
 import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModuleSource;
+import dev.synod.engine.search.ReachedStates;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.spec.Builtin;
@@ -69,6 +70,7 @@ public final class ModelVacuity implements VacuityAnalysis {
     /** Why the states cannot be searched. */
     private Optional<String> failure = Optional.empty();
     private Optional<Long> simulationSeed = Optional.empty();
+    private Optional<ReachedStates> reached = Optional.empty();
     private long states;
     /** Whether the analysis has searched as much as the check. */
     private boolean finished;
@@ -190,8 +192,14 @@ public final class ModelVacuity implements VacuityAnalysis {
     }
 
     @Override
+    public void reuse(Reached states) {
+        reached = Optional.of((ReachedStates) states);
+    }
+
+    @Override
     public Exercise search(Predicate<String> wanted, boolean reductions, Resources resources) throws InterruptedException {
-        Refutation refutation = new Refutation(model, witnesses, reductions, resources);
+        Refutation refutation = new Refutation(model, witnesses, reductions, resources, reached);
+        reached = Optional.empty();
         Set<String> exercised = exercised();
         Optional<String> stopped = Optional.empty();
         try {

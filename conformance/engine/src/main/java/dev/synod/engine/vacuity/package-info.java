@@ -5,8 +5,9 @@
  * made of a subformula and its {@code Surroundings}, that is true where the subformula matters. A probe is evaluated only from the first
  * witness of its parent until its own, so few are active at a time.
  *
- * <p>{@code Exploration} finds most witnesses within a few hundred states. {@code Refutation} gives the negations of the remaining probes
- * to the model checker as invariants. {@code UnusedActions} and {@code InstanceAssumptions} need no states.
+ * <p>{@code Exploration} finds most witnesses within a few hundred states. {@code Refutation} tests the remaining probes on the
+ * states that the engine has kept from the check, or else gives their negations to the model checker as invariants.
+ * {@code UnusedActions} and {@code InstanceAssumptions} need no states.
  * {@code Falsification} evaluates each {@code Claim} of an invariant on {@code ChangedStates}, for at most four times the
  * exploration's time.
  *

@@ -79,7 +79,7 @@ final class Shapes {
         return known;
     }
 
-    private static Value[] with(Value[] samples, Value element) {
+    static Value[] with(Value[] samples, Value element) {
         int shape = hash(element);
         for (Value sample : samples) {
             if (hash(sample) == shape) {

@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.tree.Budgets;
 import dev.synod.engine.tree.PackedState;
+import dev.synod.engine.tree.TreeAccount;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,10 +40,20 @@ class TreeDifferentialTest {
         Model model = TreeModels.load(folder, String.join(" ", actions), checks);
         List<Budgets> all = new ArrayList<>(List.of(TreeModels.AMPLE, TreeModels.FACTORED, TreeModels.TIMED));
         all.addAll(TreeModels.TINY);
+        all.add(switching(random));
         List<Object> expected = TreeModels.outcome(model, TreeModels.PLAIN);
         for (Budgets budgets : all) {
             assertThat(TreeModels.outcome(model, budgets)).as("seed %d: %s, %s, %s", seed, actions, checks, budgets).isEqualTo(expected);
         }
+    }
+
+    /** Returns budgets whose clock jumps, so that the trees are often turned off and on. */
+    private static Budgets switching(Random random) {
+        Budgets ample = TreeModels.AMPLE;
+        long[] now = {0};
+        LongSupplier clock = () -> now[0] += random.nextLong(Duration.ofSeconds(1).toNanos());
+        return new Budgets(ample.packAfter(), ample.fewValues(), ample.words(), ample.tableBytes(), ample.treeBytes(), ample.exactBytes(),
+                ample.factorAfter(), true, () -> new TreeAccount(clock, clock));
     }
 
     @Tag("sweep")

@@ -2,8 +2,13 @@ package dev.synod.engine.vacuity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.model.ModuleSource;
+import dev.synod.engine.search.ModelSearch;
+import dev.synod.engine.search.SearchOptions;
+import dev.synod.engine.search.SearchResult;
+import dev.synod.engine.tree.Budgets;
 import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.analysis.VacuityAnalysis;
 import dev.synod.tlc.Configuration;
@@ -11,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
@@ -183,14 +189,50 @@ class ModelVacuityTest {
 
     @Test
     void anInfiniteModelEndsAtTheLastWitness() throws Exception {
-        assertFindings(COUNTER + "Next == Step \\/ (x' = x + 1 /\\ s' = s) | P == x = 500 => s = \"busy\"", "INVARIANT P", null);
+        String module = COUNTER + "Next == Step \\/ (x' = x + 1 /\\ s' = s) | P == x = 500 => s = \"busy\"";
+        assertThat(load(module, "INVARIANT P").explore(AMPLE).gaps()).isEmpty();
+        assertThat(search(load(module, "INVARIANT P")).gaps()).isEmpty();
     }
 
     private void assertFindings(String module, String config, String expected) throws Exception {
         List<String> parts = expected == null ? List.of() : List.of(expected.split(" & "));
-        for (Exercise found : List.of(load(module, config).explore(AMPLE), search(load(module, config)))) {
+        for (Exercise found : List.of(load(module, config).explore(AMPLE), search(load(module, config)), afterCheck(module, config))) {
             assertThat(messages(found)).zipSatisfy(parts, (message, part) -> assertThat(message).contains(part));
         }
+    }
+
+    /** Analyzes a model on the packed states of a search, which has loaded it separately. */
+    private Exercise afterCheck(String module, String config) throws Exception {
+        ModelVacuity analysis = load(module, config);
+        Model loaded = ModelLoader.load(folder.resolve("M.tla"), configuration(config), List.of());
+        Model unchecked = new Model(loaded.engine(), loaded.behaviour(), loaded.actions(), List.of(), List.of(), List.of(),
+                loaded.constraints(), loaded.actionConstraints(), loaded.view(), loaded.symmetry(), false);
+        List<VacuityAnalysis.Reached> kept = new ArrayList<>();
+        SearchOptions.Listener keeping = new SearchOptions.Listener() {
+            @Override
+            public void accept(SearchResult.Counts counts) {
+            }
+
+            @Override
+            public boolean wantsStates() {
+                return true;
+            }
+
+            @Override
+            public void completed(VacuityAnalysis.Reached states) {
+                kept.add(states);
+            }
+        };
+        Budgets packing = new Budgets(1, 1, 8, 1 << 20, 1 << 20, 1 << 20, 400, true);
+        SearchOptions options = new SearchOptions(1, AMPLE, 1 << 27, folder, 0, false, false, SearchOptions.NO_LISTENER, keeping);
+        SearchResult check = ModelSearch.run(unchecked, options.with(packing));
+        assertThat(kept).hasSize(check.verdict() == SearchResult.Verdict.SAFE ? 1 : 0);
+        kept.forEach(analysis::reuse);
+        return search(analysis);
+    }
+
+    private static Configuration configuration(String config) {
+        return Configuration.parse("M.cfg", "CONSTANTS a = a b = b INIT Init NEXT Next " + Objects.toString(config, ""));
     }
 
     private Exercise search(ModelVacuity analysis) throws InterruptedException {
@@ -215,8 +257,7 @@ class ModelVacuityTest {
         Path module = Files.writeString(folder.resolve("M.tla"),
                 "---- MODULE M ----\nEXTENDS Naturals, FiniteSets, Sequences, TLC\n" + definitions.replace(" | ", "\n") + "\n====\n");
         ModuleSource source = ModuleSource.of(module, List.of());
-        Configuration configuration =
-                Configuration.parse("M.cfg", "CONSTANTS a = a b = b INIT Init NEXT Next " + Objects.toString(config, ""));
+        Configuration configuration = configuration(config);
         return new ModelVacuity(ModelLoader.load(source, configuration), configuration, source);
     }
 }

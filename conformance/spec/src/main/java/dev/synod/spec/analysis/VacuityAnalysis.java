@@ -25,6 +25,13 @@ public interface VacuityAnalysis {
      */
     Exercise search(Predicate<String> wanted, boolean reductions, Resources resources) throws InterruptedException;
 
+    /** Gives {@link #search} the states that the engine has found in the check, so that it need not find them again. */
+    void reuse(Reached states);
+
+    /** The states of a complete search by the engine, in its own form. */
+    interface Reached {
+    }
+
     /** What a search may use: elapsed time, threads, heap, and a folder on a disk of which some bytes must stay free. */
     record Resources(Duration time, int workers, long memoryBytes, Path folder, long diskReserve) { }
 }

@@ -431,7 +431,7 @@ public final class Checker {
         }
         vacuity.begin(optioned, analyzed, Optional.of(review));
         Attempts attempts = runWithinBudget(optioned, run, log);
-        analyzed.searchEnded();
+        analyzed.searchEnded(attempts.found().reached());
         if (!stopped && run.search() instanceof Search.Exhaustive && !(mutants && Doubts.hasRecordedResult(model))) {
             attempts = withValidReductions(optioned, run, attempts, new Reductions(model, review), warnings);
         }

@@ -14,6 +14,7 @@ import dev.synod.tlc.vacuity.ExerciseCache;
 import dev.synod.tlc.vacuity.ModelFiles;
 import dev.synod.tlc.vacuity.Union;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ final class VacuityRun {
     private static final double SHARE = 0.06;
     /** The engine's own search is faster than the exploration, but begins again and has to warm up. */
     private static final Duration WORTH_A_SEARCH = Duration.ofMillis(700);
-    /** A search of the engine within these limits is repeated for the missing witnesses, with some margin for the probes. */
+    /** After a search of the engine within these limits, there is time to test all states for the missing witnesses. */
     private static final Duration REPEATABLE = Duration.ofSeconds(10);
     private static final long REPEATABLE_STATES = 500_000;
     private static final int REPEAT_FACTOR = 2;
@@ -57,6 +58,8 @@ final class VacuityRun {
     private @Nullable ModelFiles files;
     private @Nullable VacuityAnalysis analysis;
     private @Nullable Exercise exercise;
+    /** Many models may wait for their analysis. If memory is short, the states are searched again. */
+    private volatile SoftReference<VacuityAnalysis.Reached> reached = new SoftReference<>(null);
     private boolean recalled;
     private boolean searched;
     private CountDownLatch postponement = new CountDownLatch(0);
@@ -76,8 +79,9 @@ final class VacuityRun {
         postponement = new CountDownLatch(Runtime.getRuntime().availableProcessors() > 2 ? 0 : 1);
     }
 
-    /** Ends that wait. Another thread calls it. */
-    void searchEnded() {
+    /** Ends that wait, and takes the states of the search. Another thread calls it. */
+    void searchEnded(Optional<VacuityAnalysis.Reached> states) {
+        reached = new SoftReference<>(states.orElse(null));
         postponement.countDown();
     }
 
@@ -133,9 +137,11 @@ final class VacuityRun {
                     .allMatch(kind -> Doubts.warning(checked.warnings(), kind).isEmpty());
             VacuityAnalysis.Resources resources = new VacuityAnalysis.Resources(time, settings.cores(), memory(), settings.work(),
                     run.diskReserve());
+            Optional.ofNullable(reached.get()).ifPresent(loaded::reuse);
             attempt(() -> loaded.search(keys::contains, valid, resources));
         }
         analysis = null;
+        reached.clear();
     }
 
     /** Returns the time that is left after a check that is not strict. It may be negative. */
