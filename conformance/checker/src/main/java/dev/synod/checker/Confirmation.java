@@ -48,7 +48,7 @@ final class Confirmation {
     private final List<Variable> variables;
     private final Set<String> standardModules;
     /** Consecutive states share most of their values. */
-    private final Map<dev.synod.engine.value.Value, Value> converted = new IdentityHashMap<>();
+    private final IdentityHashMap<dev.synod.engine.value.Value, Value> converted = new IdentityHashMap<>();
     private boolean open;
 
     Confirmation(Path module, List<Path> library, Configuration configuration, Engine engine) {

@@ -64,7 +64,7 @@ final class Results {
     private final List<Finding> warnings;
     private final List<Finding> notes = new ArrayList<>();
     /** Consecutive states share most of their values. */
-    private final Map<Value, TlaValue> converted = new IdentityHashMap<>();
+    private final IdentityHashMap<Value, TlaValue> converted = new IdentityHashMap<>();
     private Optional<String> falsePostcondition = Optional.empty();
     private Optional<VacuityAnalysis.Reached> reached = Optional.empty();
     private boolean endedByModel;

@@ -34,7 +34,7 @@ final class JsonFile {
     final Value value;
 
     private final Atoms atoms;
-    private final Map<Value, Integer> lines = new IdentityHashMap<>();
+    private final IdentityHashMap<Value, Integer> lines = new IdentityHashMap<>();
     /** The events of a log repeat their strings, and share them. */
     private final Map<String, Value> strings = new HashMap<>();
     private int linesBefore;

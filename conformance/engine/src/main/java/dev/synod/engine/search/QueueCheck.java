@@ -39,7 +39,8 @@ public final class QueueCheck {
 
     /** Returns whether a model has such formulas, and no other temporal ones. */
     public static boolean appliesTo(Model model) {
-        return !model.liveness().isEmpty() && model.liveness().stream().allMatch(part -> QueueFormula.of(part.formula().expr()).isPresent());
+        return !model.liveness().isEmpty()
+                && model.liveness().stream().allMatch(part -> QueueFormula.of(part.formula().expr()).isPresent());
     }
 
     /** Tests a state with the present queue. Throws an {@link EvalException} if a violation would depend on other states. */

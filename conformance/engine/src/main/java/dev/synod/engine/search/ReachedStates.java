@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -40,7 +39,7 @@ public final class ReachedStates implements VacuityAnalysis.Reached {
 
     private final StateSpace space;
     private final List<ExpandedBatches.Entry> batches;
-    private final Map<Test, Predicates> compiled = new IdentityHashMap<>();
+    private final IdentityHashMap<Test, Predicates> compiled = new IdentityHashMap<>();
     private final PackedState state = new PackedState();
     private int batch;
     private int row;

@@ -21,6 +21,11 @@ abstract class LazySet extends SetValue {
     /** Returns the rule in TLA+ notation. */
     abstract String rule();
 
+    /** Returns whether messages must show neither its elements nor the values of a function on it. */
+    boolean isSecret() {
+        return false;
+    }
+
     /** Returns what the set is made of. Sets of one class with equal parts are equal. */
     abstract List<Object> parts();
 

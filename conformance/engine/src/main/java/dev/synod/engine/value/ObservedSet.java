@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
-/** A finite set that reports which of its elements an evaluation depends on. */
+/** A finite set that reports which of its elements an evaluation depends on, and that messages do not list. The environment has one. */
 @NullMarked
 public final class ObservedSet extends LazySet {
     private final ArraySet base;
@@ -42,6 +42,11 @@ public final class ObservedSet extends LazySet {
     @Override
     void requireComparable(Value outsider) {
         base.requireComparable(outsider);
+    }
+
+    @Override
+    boolean isSecret() {
+        return true;
     }
 
     @Override

@@ -84,9 +84,8 @@ public final class ValueText {
         return this;
     }
 
-    /** The environment may have secrets, which must not get into logs and reports. */
     private boolean isHidden(SetValue set) {
-        return isForMessage && set instanceof ObservedSet;
+        return isForMessage && set instanceof LazySet lazy && lazy.isSecret();
     }
 
     private void set(SetValue set) {

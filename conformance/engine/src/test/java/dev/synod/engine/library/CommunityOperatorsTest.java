@@ -90,7 +90,8 @@ class CommunityOperatorsTest {
                 """.formatted(log, log));
 
         assertThat(values.apply("Read")).isEqualTo(BoolValue.TRUE);
-        assertThatThrownBy(() -> values.apply("Unset")).isInstanceOf(EvalException.class).hasMessageEndingWith("a function on DOMAIN IOEnv");
+        assertThatThrownBy(() -> values.apply("Unset")).isInstanceOf(EvalException.class)
+                .hasMessageContaining("a function on DOMAIN IOEnv").hasMessageNotContaining("PATH");
         assertThatThrownBy(() -> values.apply("Write")).hasMessageContaining("JsonSerialize of module Json is supported only");
     }
 }
