@@ -24,7 +24,7 @@ ASSUME TwoMore ==
 ASSUME Overlap ==
   \A S, T \in Parts : Cardinality(S) + Cardinality(T) > Cardinality(Whole) => S \cap T # {}
 
-ASSUME SizeLaws ==
+ASSUME ConstructedSets ==
   /\ \A a, b \in -2..2 : Cardinality(a..b) = IF 1 + b - a > 0 THEN 1 + b - a ELSE 0
   /\ \A S, T \in Parts :
        /\ Cardinality(S \cup T) = Cardinality(S) + Cardinality(T) - Cardinality(S \cap T)

@@ -247,7 +247,7 @@ final class ProveCommand implements Callable<Integer> {
             if (unconfirmed) {
                 out.println("  " + Unconfirmed.WARNING);
             }
-            out.println((unconfirmed ? "  Unconfirmed" : "  Always true") + scope(result.constants())
+            out.println((unconfirmed ? "  Unconfirmed" : "  Always true") + scope(result)
                     + ": " + String.join(", ", result.obligations().stream().filter(Judgement::property)
                             .map(Judgement::goal).toList()));
         }
@@ -268,11 +268,12 @@ final class ProveCommand implements Callable<Integer> {
     }
 
     /** Says for which values of the constants a proof holds; empty if the module declares none. */
-    private String scope(List<String> constants) {
-        List<String> arbitrary = constants.stream().filter(constant -> !bounds.containsKey(constant)).toList();
+    private String scope(InductionResult result) {
+        List<String> arbitrary = result.constants().stream().filter(constant -> !bounds.containsKey(constant)).toList();
         List<String> sizes = bounds.entrySet().stream().map(bound -> bound.getKey() + " has " + bound.getValue() + " elements").toList();
         return (arbitrary.isEmpty() ? "" : ", for all values of " + String.join(", ", arbitrary) + " that satisfy the assumptions")
-                + (sizes.isEmpty() ? "" : ", where " + String.join(", ", sizes));
+                + (sizes.isEmpty() ? "" : ", where " + String.join(", ", sizes))
+                + (result.provisos().isEmpty() ? "" : ", provided that " + String.join(" and ", result.provisos()));
     }
 
     private static ProofVerdict verdict(InductionResult result) {

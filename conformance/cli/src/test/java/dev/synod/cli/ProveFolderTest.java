@@ -101,6 +101,12 @@ class ProveFolderTest {
         assertThat(prove(0)).contains(claim);
     }
 
+    @Test
+    void anInferredTypeIsPartOfTheClaim() throws IOException {
+        module("Typed", "EXTENDS Integers CONSTANT K VARIABLE x Invariant == x \\in Int THEOREM x = K + 1 /\\ [][x' = x]_x => []Invariant");
+        assertThat(prove(0)).contains("for all values of K that satisfy the assumptions, provided that K is an integer: Invariant");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"EXTENDS Guess THEOREM Spec => [](x >= 0)", "EXTENDS Claim Invariant == x \\in Nat", "EXTENDS Guess, Claim"})
     void anInvariantOrATheoremMayBeInherited(String units) throws IOException {

@@ -23,6 +23,7 @@ import dev.synod.spec.resolved.ResolvedSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,6 +43,8 @@ import org.jspecify.annotations.Nullable;
 final class Confirmation {
     /** How many times the limit for one formula a case may take. Without types the solver needs more instances. */
     private static final int PATIENCE = 3;
+    private static final Duration QUICKLY = Duration.ofSeconds(3);
+    private static final Duration GLANCE = Duration.ofMillis(500);
     static final String KERNEL = "the kernel";
     private static final String OPEN = "The kernel found no proof. It knows the type of a constant only from an ASSUME";
     private static final String ADVICE = "Add a hint, raise --time-limit (in Maven, synod.timeout), or write the proof in steps";
@@ -53,6 +56,7 @@ final class Confirmation {
     private final Duration limit;
     private @Nullable List<String> open;
     private @Nullable Set<String> narrowed;
+    private @Nullable Boolean finite;
     private BooleanSupplier inTime = () -> true;
 
     /**
@@ -84,7 +88,7 @@ final class Confirmation {
     InductionResult completed(InductionResult result, Consumer<Judgement> each) {
         boolean proved = !result.isProved() && result.obligations().stream().allMatch(one -> one.isProved() || one.isUndecided())
                 && open().isEmpty();
-        if (proved && isContradictory()) {
+        if (proved && isContradictory(limit)) {
             Judgement impossible = Judgement.unknown("what is assumed is possible",
                     "The assumptions contradict each other, so anything would follow from them");
             each.accept(impossible);
@@ -102,11 +106,11 @@ final class Confirmation {
     }
 
     /** The sorted encoding looks for a contradiction only among the assumptions that it can translate, and the kernel uses all. */
-    private boolean isContradictory() {
+    private boolean isContradictory(Duration time) {
         LeafProof absurd = new LeafProof(typedClaim().leaf().showing(Terms.FALSE));
         Search.warmUp();
         try {
-            return Deadline.within(limit, () -> new Search(absurd).prove(), false);
+            return Deadline.within(time, () -> new Search(absurd).prove(), false);
         } catch (UnsupportedException e) {
             return false;
         }
@@ -188,7 +192,23 @@ final class Confirmation {
 
     /** Returns whether the kernel proves the theorems, from assumptions in which it finds no contradiction. */
     boolean succeeds() {
-        return open().isEmpty() && !isContradictory();
+        return open().isEmpty() && !isContradictory(limit);
+    }
+
+    /** Returns the same after a short search. If that fails, the full one is still made when it is needed. */
+    boolean succeedsQuickly() {
+        if (open == null && proves(typedClaim(), Collections.min(List.of(limit, QUICKLY)), (lemma, holds) -> holds)) {
+            open = List.of();
+        }
+        return open != null && open.isEmpty() && !isContradictory(Collections.min(List.of(limit, GLANCE)));
+    }
+
+    /** Returns whether the kernel proves that only finite sets are counted. */
+    boolean countsFiniteSets() {
+        if (finite == null) {
+            finite = CountedSets.areFinite(typedClaim(), Collections.min(List.of(limit, QUICKLY)));
+        }
+        return finite;
     }
 
     /** Returns the first lemma that the kernel does not prove with the inferred kinds and the sizes; none if it proves the theorems. */
@@ -235,8 +255,12 @@ final class Confirmation {
     }
 
     private boolean proves(InvarianceClaim claim, BiPredicate<String, Boolean> each) {
+        return proves(claim, limit.multipliedBy(PATIENCE), each);
+    }
+
+    private boolean proves(InvarianceClaim claim, Duration time, BiPredicate<String, Boolean> each) {
         LeafProof proof = new LeafProof(claim.leaf());
-        InductionSearch.prove(proof, Proposal.of(claim.invariant(), induction, invariant), cache, limit.multipliedBy(PATIENCE), each);
+        InductionSearch.prove(proof, Proposal.of(claim.invariant(), induction, invariant), cache, time, each);
         return proof.isProved();
     }
 

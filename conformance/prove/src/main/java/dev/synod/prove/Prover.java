@@ -208,6 +208,9 @@ public final class Prover {
             }
             Confirmation confirmation = new Confirmation(induction, invariant, sizes, cache, limit);
             boolean completing = whole && refuting;
+            if (completing && proof.counts()) {
+                proof.deferringTo(confirmation);
+            }
             InductionResult result = proof.prove(whole, one -> {
                 if (!completing || !one.isUndecided()) {
                     each.accept(one);
@@ -226,7 +229,7 @@ public final class Prover {
             } else if (refuting) {
                 result = confirmation.attempted(result, module, library, each);
             }
-            return result;
+            return result.provided(proof.inferred(result));
         } catch (UntranslatableException e) {
             String obstacle = e.place() + " " + e.getMessage();
             if (!e.isMistake()) {

@@ -30,6 +30,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * One proof at work. Each formula is tried for a moment; what is not proved then is looked for in small worlds, since what is
@@ -52,6 +54,10 @@ final class Proving implements AutoCloseable {
     /** Whether to look for counterexamples to what is not proved. */
     private final boolean refuting;
     private boolean reaching = true;
+    private Confirmation byKernel;
+    /** Whether the kernel has proved the theorems, so that only the conditions of definedness remain. */
+    private boolean deferred;
+    private boolean glancing;
     private int batch = Integer.MAX_VALUE;
     private Runnable beforeBatch = () -> { };
     private final ExecutorService pool = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
@@ -94,6 +100,23 @@ final class Proving implements AutoCloseable {
         return this;
     }
 
+    /** Returns whether the sizes of sets matter. The sorted encoding knows little about them. */
+    boolean counts() {
+        return translation.logic.isAnyAbout("size:");
+    }
+
+    /** Returns what a result may take for granted of the constants. The kernel uses inferred types, but no inferred finiteness. */
+    List<String> inferred(InductionResult result) {
+        Stream<String> types = induction.inferred().keySet().stream().map(induction::typeOf);
+        return Stream.concat(types, result.isUnconfirmed() ? translation.assumedFinite().stream() : Stream.of()).toList();
+    }
+
+    /** After a glance at each formula, asks whether the kernel proves the theorems. If so, the open goals get no more time. */
+    Proving deferringTo(Confirmation kernel) {
+        byKernel = kernel;
+        return this;
+    }
+
     /** Gets to a failure early: begins at the obligation that failed last time, and asks about a few at a time while a budget lasts. */
     Proving resuming(String obligation, Budget budget) {
         List<Obligation> order = new ArrayList<>(translation.obligations);
@@ -106,7 +129,7 @@ final class Proving implements AutoCloseable {
 
     private InductionResult result(List<Judgement> judged) {
         return InductionResult.of(specification.root(), judged).withRests(translation.rests(Z3Library.version()))
-                .withNotes(List.copyOf(translation.unused));
+                .withNotes(deferred ? List.of() : List.copyOf(translation.unused));
     }
 
     /**
@@ -124,7 +147,21 @@ final class Proving implements AutoCloseable {
         translation.obligations.forEach(o -> judged.put(o, null));
         int briefly = Math.min(BRIEFLY, limit);
         boolean once = limit <= BRIEFLY;
-        boolean done = settle(judged, briefly, once ? WORLDS * limit : limit / 2, once, whole, each);
+        int search = once ? WORLDS * limit : limit / 2;
+        // A proof with hints is usually too large for a glance to say anything.
+        boolean hinted = induction.proof().hints().values().stream().flatMap(List::stream).anyMatch(facts -> !facts.isEmpty());
+        glancing = byKernel != null && limit > GLANCE && !hinted;
+        if (glancing) {
+            defer(judged, each);
+            // Beside a counterexample, it is not worth waiting for obligations that only the kernel could prove.
+            if (judged.values().stream().anyMatch(one -> one != null && one.isRefuted())) {
+                byKernel = null;
+                once = true;
+                briefly = GLANCE;
+                search = GLANCE;
+            }
+        }
+        boolean done = settle(judged, briefly, search, once, whole, each);
         String vacuous = isProved(sound) ? "The assumptions and the invariant contradict each other, so"
                 + " anything would follow from them" : never.stream().allMatch(Proving::isProved)
                         ? "No state satisfies the initial predicate, so every invariant would hold vacuously" : "";
@@ -136,6 +173,33 @@ final class Proving implements AutoCloseable {
             settle(judged, limit, WORLDS * limit, true, whole, each);
         }
         return result(judged.values().stream().filter(Objects::nonNull).toList());
+    }
+
+    private void defer(Map<Obligation, Judgement> judged, Consumer<Judgement> each) {
+        settle(judged, GLANCE / 3, GLANCE, false, true, each);
+        // A wrong bound usually shows in a property, and a state that violates it is found sooner than the kernel gives up.
+        refuteWithLargeSets(judged, translation::isProperty, Math.min(BRIEFLY, limit), each);
+        deferred = isOpen(judged) && byKernel.succeedsQuickly();
+        if (!deferred) {
+            refuteWithLargeSets(judged, obligation -> !obligation.goal().isEmpty(), limit, each);
+        }
+    }
+
+    /** Returns whether some obligations have no verdict yet, and all others are proved. */
+    private static boolean isOpen(Map<Obligation, Judgement> judged) {
+        return judged.containsValue(null) && judged.values().stream().allMatch(one -> one == null || one.isProved());
+    }
+
+    private void refuteWithLargeSets(Map<Obligation, Judgement> judged, Predicate<Obligation> which, int time, Consumer<Judgement> each) {
+        List<Obligation> open = judged.keySet().stream().filter(obligation -> judged.get(obligation) == null).filter(which).toList();
+        if (isOpen(judged) && !open.isEmpty()) {
+            worlds.searchLargeSets(open, time).ifPresent(found -> {
+                Obligation wrong = found.getKey();
+                judged.put(wrong, new Judgement(wrong.name(), wrong.step(), wrong.goal(), translation.isProperty(wrong), Status.REFUTED,
+                        Refuting.REFUTED, Optional.of(reaching ? worlds.reached(found.getValue()) : found.getValue())));
+                each.accept(judged.get(wrong));
+            });
+        }
     }
 
     /**
@@ -155,7 +219,8 @@ final class Proving implements AutoCloseable {
             beforeBatch.run();
             while (asked.size() < pending.size() && asked.size() - i < batch) {
                 Obligation next = pending.get(asked.size());
-                asked.put(next, next.tasks().stream().map(t -> ask(t, next.likely(t), time, next.name())).toList());
+                asked.put(next, next.tasks().stream().map(t -> isSettledByKernel(t) ? CompletableFuture.completedFuture(true)
+                        : ask(t, next.likely(t), time, next.name())).toList());
             }
             Obligation open = pending.get(i);
             Judgement one = judged(open, asked.get(open), search, last);
@@ -172,13 +237,18 @@ final class Proving implements AutoCloseable {
         return done;
     }
 
+    private boolean isSettledByKernel(Obligation.Task task) {
+        return deferred && (task.missing() == null || task.finiteness() && byKernel.countsFiniteSets());
+    }
+
     private Judgement judged(Obligation obligation, List<Future<Boolean>> answers, int search, boolean last) {
         String reason = obligation.obstacle() == null ? "" : obligation.obstacle();
         boolean isGoal = false;
         boolean property = translation.isProperty(obligation);
         Status status = Status.UNKNOWN;
         for (int i = 0; i < answers.size(); i++) {
-            if (!isProved(answers.get(i))) {
+            boolean secondOpinion = last && byKernel != null && obligation.tasks().get(i).finiteness();
+            if (!isProved(answers.get(i)) && !(secondOpinion && byKernel.countsFiniteSets() && byKernel.succeeds())) {
                 String missing = obligation.tasks().get(i).missing();
                 isGoal |= missing == null;
                 if (reason.isEmpty()) {
@@ -194,7 +264,10 @@ final class Proving implements AutoCloseable {
         }
         Optional<Candidate> against = isGoal && refuting ? worlds.search(obligation, search) : Optional.empty();
         if (isGoal && refuting && last && against.filter(found -> found.confirmed().isEmpty()).isEmpty()) {
-            Optional<Candidate> large = worlds.searchLarge(obligation, limit);
+            Optional<Candidate> large = worlds.searchLarge(obligation, Math.min(limit, search));
+            if (large.isEmpty() && !glancing && byKernel != null) {
+                large = worlds.searchLargeSets(List.of(obligation), limit).map(Map.Entry::getValue);
+            }
             against = large.isPresent() ? large : against;
         }
         boolean refuted = against.isPresent() && against.get().confirmed().isEmpty();

@@ -2,18 +2,18 @@ package dev.synod.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.prove.encoding.Style;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.kernel.LeafProof;
 import dev.synod.prove.language.ProofChecker;
-import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.obligations.Walk;
 import dev.synod.prove.search.Search;
+import dev.synod.prove.search.counting.CountingSearch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -66,9 +66,10 @@ class SizeLawsTest {
         List<Walk.Theorem> theorems = Walk.theorems(FlatModule.read(module(false), List.of(), Map.of()).resolved());
         Search.warmUp();
         for (int i = 0; i < CLAIMS.size(); i++) {
-            Search search = new Search(new LeafProof(theorems.get(i).leaves().get(0)),
-                    List.of(new Search.Attempt(Style.SIZES, false, null)));
-            assertThat(Deadline.within(Duration.ofMillis(200), search::prove, false)).as(CLAIMS.get(i)).isFalse();
+            LeafProof proof = new LeafProof(theorems.get(i).leaves().get(0));
+            CountingSearch.ofCases(proof.firstOrder(List.of(Set.of())).get(0).with(List.of()))
+                    .forEach(search -> search.prove(Duration.ofMillis(100)));
+            assertThat(proof.isProved()).as(CLAIMS.get(i)).isFalse();
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.trace.Value;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -124,6 +125,11 @@ public final class Worlds implements AutoCloseable {
     /** Returns a confirmed counterexample to the whole induction, with any integers. */
     public Optional<Candidate> searchLarge(int milliseconds) {
         return searchLarge(way -> way.step().isEmpty() ? induction.proof().properties() : induction.proof().conjuncts(), milliseconds);
+    }
+
+    /** Returns one of some obligations with a confirmed counterexample in which one sort has more values than in the small worlds. */
+    public Optional<Map.Entry<Obligation, Candidate>> searchLargeSets(List<Obligation> open, int milliseconds) {
+        return new LargeSets(induction, judge, this::goals).search(open, Duration.ofMillis(milliseconds));
     }
 
     private static boolean hasLength(Kind kind) {

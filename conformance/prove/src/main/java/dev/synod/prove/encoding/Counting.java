@@ -1,19 +1,22 @@
 package dev.synod.prove.encoding;
 
+import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
 import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Recognises the operators of the standard module {@code FiniteSets}. Their axioms are in {@code axioms.smt2}. */
+/** Recognises sums and the operators of the standard module {@code FiniteSets}. Their symbols are in {@code axioms.smt2}. */
 @NullMarked
 public final class Counting {
     private static final Map<String, String> SYMBOLS = Map.of("Cardinality", "card", "IsFiniteSet", "finite");
+    private static final Name SUM = new Name("sum", 2, Level.CONSTANT, Name.Kind.OPERATOR, null);
 
     private Counting() {
     }
@@ -21,6 +24,16 @@ public final class Counting {
     /** Returns whether a term applies {@code Cardinality} or {@code IsFiniteSet}. */
     public static boolean isCounting(Term term) {
         return symbol(term) != null;
+    }
+
+    /** Returns the sum of the values of a function if its domain is finite and they are integers, and otherwise another value. */
+    public static Term sum(Term function, Term otherwise) {
+        return Terms.call(SUM, List.of(function, otherwise));
+    }
+
+    /** Returns whether a term is a {@link #sum} whose function has the form {@code [x \in S |-> e]}. */
+    public static boolean isSum(Term term) {
+        return term.is(Op.CALL) && term.name().equals(SUM) && term.arg(0).is(Op.FUNCTION);
     }
 
     /** Returns the solver's symbol for the operator that a term applies; null if it is not one of the two. */

@@ -20,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -63,6 +64,8 @@ public final class Encoder {
     private final Set<Term> integers = new HashSet<>();
     /** The variables of sort Int. */
     private final Set<Term> sorted = new HashSet<>();
+    /** The constants of sort Int, with their symbols. */
+    private final Map<Term, String> unboxed = new HashMap<>();
     /** The variables that the solver replaces by Skolem functions. */
     private final Set<Term> witnesses = new HashSet<>();
     private final Set<Term> constructors = new LinkedHashSet<>();
@@ -82,6 +85,9 @@ public final class Encoder {
         Encoder encoder = new Encoder(style);
         encoder.recursiveEquations = facts.stream()
                 .anyMatch(fact -> fact.has(part -> part.is(Op.IS_FUNCTION) && Terms.isRecursiveFunction(part.arg(0))));
+        if (style.has(Option.COUNTED)) {
+            facts.forEach(encoder::unbox);
+        }
         for (Term fact : facts.stream().flatMap(each -> Terms.conjuncts(each).stream()).toList()) {
             Term number = fact.is(Op.IN) && isNumbers(fact.arg(1)) || fact.is(Op.EQ) && encoder.isInteger(fact.arg(1)) ? fact.arg(0)
                     : fact.is(Op.EQ) && encoder.isInteger(fact.arg(0)) ? fact.arg(1) : null;
@@ -89,7 +95,7 @@ public final class Encoder {
                 encoder.script.add(form("isint", encoder.term(number)));
                 encoder.integers.add(number);
             }
-            if (style.has(Option.CLAUSES) && fact.is(Op.IN)) {
+            if (style.has(Option.CLAUSES) && fact.is(Op.IN) && !encoder.unboxed.containsKey(fact.arg(0))) {
                 encoder.script.add(encoder.stated(fact));
             }
         }
@@ -98,9 +104,6 @@ public final class Encoder {
         encoder.extensional = true;
         encoder.script.add(form("not", encoder.formula(goal, -1)));
         encoder.extensional = style.has(Option.EXTENSIONAL);
-        if (style.has(Option.COUNTING)) {
-            SizeLaws.of(facts, goal, encoder::term).forEach(encoder.script::add);
-        }
         encoder.compareChoices();
         encoder.defineAll();
         encoder.comparisons.triggers(!style.has(Option.INLINE)).forEach(encoder.script::add);
@@ -113,6 +116,14 @@ public final class Encoder {
         }
         return encoder.script.text(!style.has(Option.CLAUSES) || style.has(Option.LIBERAL)
                 || encoder.constructors.stream().anyMatch(c -> c.is(Op.FUNCTION) && c.arg(0).is(Op.RANGE)));
+    }
+
+    /** Gives a name the sort Int if a fact says that it is an integer. The solver would compare any two such values of sort U. */
+    private void unbox(Term fact) {
+        if (fact.is(Op.IN) && fact.arg(1).is(Op.INT) && fact.arg(0).is(Op.CALL) && fact.arg(0).args().isEmpty()) {
+            unboxed.computeIfAbsent(fact.arg(0), name -> script.integer(List.of("integer", name), name.toString()));
+            integers.add(fact.arg(0));
+        }
     }
 
     private static String form(String head, String... args) {
@@ -414,6 +425,8 @@ public final class Encoder {
     private String integer(Term t) {
         if (t.label() instanceof BigInteger value) {
             return value.signum() < 0 ? form("-", value.negate().toString()) : value.toString();
+        } else if (unboxed.containsKey(t)) {
+            return unboxed.get(t);
         } else if (isComputed(t)) {
             return t.is(Op.POWER) ? "(* 1" + (" " + integer(t.arg(0))).repeat(((BigInteger) t.arg(1).label()).intValue()) + ")"
                     : form(Objects.requireNonNull(ARITHMETIC.get(t.op())), integer(t.arg(0)), integer(t.arg(1)));
@@ -442,7 +455,7 @@ public final class Encoder {
     private String written(Term t) {
         if (t.op().isBoolean()) {
             return t.is(Op.TRUE) ? "tt" : t.is(Op.FALSE) ? "ff" : form("ite", formula(t, 0), "tt", "ff");
-        } else if (t.is(Op.NUMBER) || isComputed(t) || sorted.contains(t)) {
+        } else if (t.is(Op.NUMBER) || isComputed(t) || sorted.contains(t) || unboxed.containsKey(t)) {
             return form("int", integer(t));
         } else if (t.is(Op.VAR)) {
             return t.label().toString();
@@ -456,6 +469,8 @@ public final class Encoder {
             return name;
         } else if (t.op().isModal() || t.is(Op.SCHEMA) || t.loose() > 0 || t.is(Op.CALL) && t.name().level() != Level.CONSTANT) {
             throw new UnsupportedException("A nested assumption about all operators");
+        } else if (Counting.isSum(t)) {
+            return form("sum", term(t.arg(0)), term(t.arg(1)));
         } else if (FIXED.containsKey(t.op())) {
             if (t.is(Op.RANGE) && !style.has(Option.INLINE)) {
                 construct(t);
@@ -474,7 +489,7 @@ public final class Encoder {
         String counting = Counting.symbol(t);
         String function = counting != null ? counting : script.function(List.of("function", shape), name, parts.size());
         List<String> arguments = parts.stream().map(this::term).toList();
-        if (counting != null && style.has(Option.CLAUSES)) {
+        if (counting != null && style.has(Option.CLAUSES) && !style.has(Option.COUNTED)) {
             script.add(Counting.marker(t.arg(0), arguments.get(0), style.has(Option.LIBERAL)));
         }
         if (t.is(Op.CALL) && style.has(Option.EXTENSIONAL)) {

@@ -72,6 +72,13 @@ final class Script {
         return symbol;
     }
 
+    /** Declares an integer constant for a key, and returns its symbol. */
+    String integer(Object key, String text) {
+        String symbol = unique(key, text);
+        declarations.append("(declare-const ").append(symbol).append(" Int)\n");
+        return symbol;
+    }
+
     void add(String formula) {
         assertions.append("(assert ").append(formula).append(")\n");
     }

@@ -68,6 +68,11 @@ public final class Simplifier {
         return assuming(and(formulas), term);
     }
 
+    /** Returns whether a term looks like the symbol for an unspecified value. This is only a hint for a search. */
+    public static boolean isUnspecified(Term term) {
+        return term.is(Op.CALL) && term.name().toString().equals(Triggers.UNSPECIFIED);
+    }
+
     /** Returns the simplified form of a term that has no loose indices and no modal operator. */
     public Term simplified(Term term) {
         Term result = term.args().isEmpty() ? Connectives.folded(term) : results.get(term);

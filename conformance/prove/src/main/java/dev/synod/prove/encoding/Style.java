@@ -19,8 +19,9 @@ public record Style(Set<Option> options) {
             with(Option.INLINE, Option.CLAUSES, Option.LINEAR, Option.LIBERAL),
             with(Option.INLINE, Option.CLAUSES, Option.LIBERAL, Option.EXTENSIONAL));
 
-    /** The style for goals about the sizes of sets that cite no theorem about them. */
-    public static final Style SIZES = with(Option.INLINE, Option.MERGED, Option.COUNTING);
+    /** The styles for simplified goals that have instances of the lemmas about sizes and sums among their facts. */
+    public static final List<Style> COUNTED = List.of(with(Option.INLINE, Option.CLAUSES, Option.COUNTED, Option.LINEAR),
+            with(Option.INLINE, Option.CLAUSES, Option.COUNTED, Option.LIBERAL));
 
     /** One way in which encodings differ. */
     public enum Option {
@@ -48,8 +49,8 @@ public record Style(Set<Option> options) {
         LIBERAL,
         /** Of a product or remainder of two unknown integers, little more is known than that it is an integer. */
         LINEAR,
-        /** The sizes of finite sets have axioms, and those of constructed sets their {@link SizeLaws}. */
-        COUNTING
+        /** With {@link #CLAUSES}, the sizes of finite sets have no axioms, and constants in Int have that sort. */
+        COUNTED
     }
 
     private static Style with(Option... options) {

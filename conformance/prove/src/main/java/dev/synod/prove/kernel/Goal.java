@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class Goal {
     private final Sequent sequent;
-    /** This goal with fewer facts. */
+    /** Goals that imply this one. */
     private final List<Goal> stronger = new ArrayList<>();
     private @Nullable List<Goal> parts;
     private @Nullable List<String> scripts;
@@ -81,6 +82,22 @@ public final class Goal {
             throw new IllegalArgumentException("not an existential goal with closed values: " + conclusion() + ", " + values);
         }
         Goal goal = new Goal(new Sequent(facts(), Terms.of(Op.OR, values.stream().map(value -> Terms.open(conclusion(), value)).toList())));
+        stronger.add(goal);
+        return goal;
+    }
+
+    /** Returns a goal that implies this one, with witnesses and instances for its outermost quantifiers. */
+    public Goal instantiating(Function<Term, List<Term>> values) {
+        Goal goal = new Goal(new Instantiation(values).of(sequent));
+        stronger.add(goal);
+        return goal;
+    }
+
+    /** Returns a goal that implies this one, because its further facts are the instances of lemmas that a search asks for. */
+    public Goal using(Consumer<CountingLemmas> proposal) {
+        CountingLemmas lemmas = new CountingLemmas();
+        proposal.accept(lemmas);
+        Goal goal = new Goal(new Sequent(Stream.concat(facts().stream(), lemmas.facts().stream()).distinct().toList(), conclusion()));
         stronger.add(goal);
         return goal;
     }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -47,8 +48,10 @@ public final class LeafProof {
         private final Term whole;
         private final Sequent opened;
         private final Coalescing coalescing;
+        private final UnaryOperator<Term> rewriting;
 
-        private FirstOrder(List<Term> facts, Term goal, Coalescing coalescing) {
+        private FirstOrder(List<Term> facts, Term goal, Coalescing coalescing, UnaryOperator<Term> rewriting) {
+            this.rewriting = rewriting;
             this.coalescing = coalescing;
             whole = goal;
             opened = new Sequent(facts, goal).opened();
@@ -56,7 +59,19 @@ public final class LeafProof {
 
         /** Returns how a formula is written in this form. */
         public Term translation(Term formula) {
-            return coalescing.formula(leaf.expand(formula));
+            return rewriting.apply(coalescing.formula(leaf.expand(formula)));
+        }
+
+        /** Returns this form without schemas, and with sums in the place of the recursions that compute them; empty if it has none. */
+        public Optional<FirstOrder> withSums() {
+            UnaryOperator<Term> summation = new Summation(coalescing, leaf::isUsable)::rewritten;
+            if (goal().has(part -> part.is(Op.SCHEMA))) {
+                return Optional.empty();
+            }
+            Sequent plain = withoutSchemas(facts());
+            Sequent summed = new Sequent(plain.facts().stream().map(summation).toList(), summation.apply(goal()));
+            return summed.equals(plain) ? Optional.empty()
+                    : Optional.of(new FirstOrder(summed.facts(), summed.goal(), coalescing, summation));
         }
 
         /** Returns how a formula is written in the state that a call of a recursive operator reads. */
@@ -308,7 +323,7 @@ public final class LeafProof {
                 // Leaving out a fact is sound.
             }
         }
-        return new FirstOrder(usable, coalescing.formula(goal), coalescing);
+        return new FirstOrder(usable, coalescing.formula(goal), coalescing, UnaryOperator.identity());
     }
 
     /** Returns the encodings of the first-order goals. An entry for it in the cache says that one of them is valid. */

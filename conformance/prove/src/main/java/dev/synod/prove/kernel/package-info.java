@@ -4,6 +4,10 @@
  * <p>A search chooses which rules to apply, and with what arguments. Each rule checks its arguments, so an error in the search can only
  * leave a leaf unproved.
  *
+ * <p>Counting has three rules: {@code Summation} rewrites recursions as sums, {@code Instantiation} gives quantifiers witnesses and
+ * instances, and {@link dev.synod.prove.kernel.CountingLemmas} adds instances of lemmas. A new lemma must hold for infinite sets too, and
+ * gets a law in {@code CountingGenerator}.
+ *
  * <p>For each new operator, add to {@code AdversaryTest} a false theorem that a careless translation would prove. Structured proofs have
  * their own stages: a new operator gets an {@code Op}, a case in {@code Translator}, axioms in {@code axioms.smt2} and a rule in
  * {@code TheoremGenerator}. For each new proof construct, add a wrong proof to {@code WrongProofsTest}. {@code AgreementTest} evaluates

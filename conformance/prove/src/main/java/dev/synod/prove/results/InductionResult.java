@@ -15,10 +15,11 @@ import org.jspecify.annotations.NullMarked;
  * @param findings    what a user should know about the module
  * @param notes       further lines of the report
  * @param constants   the constants that the module declares
+ * @param provisos    those of the rests that restrict the constants although no assumption states them
  */
 @NullMarked
 public record InductionResult(String module, List<Judgement> obligations, List<String> rests, List<Finding> unconfirmed,
-        List<Finding> findings, List<String> notes, List<String> constants) {
+        List<Finding> findings, List<String> notes, List<String> constants, List<String> provisos) {
     /** Copies the lists. */
     public InductionResult {
         obligations = List.copyOf(obligations);
@@ -27,11 +28,12 @@ public record InductionResult(String module, List<Judgement> obligations, List<S
         findings = List.copyOf(findings);
         notes = List.copyOf(notes);
         constants = List.copyOf(constants);
+        provisos = List.copyOf(provisos);
     }
 
     /** Returns a result that has only obligations. */
     public static InductionResult of(String module, List<Judgement> obligations) {
-        return new InductionResult(module, obligations, List.of(), List.of(), List.of(), List.of(), List.of());
+        return new InductionResult(module, obligations, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
     }
 
     /** Returns whether every obligation is proved. The proof may still have unconfirmed parts. */
@@ -63,19 +65,25 @@ public record InductionResult(String module, List<Judgement> obligations, List<S
     }
 
     public InductionResult withObligations(List<Judgement> others) {
-        return new InductionResult(module, others, rests, unconfirmed, findings, notes, constants);
+        return new InductionResult(module, others, rests, unconfirmed, findings, notes, constants, provisos);
     }
 
     public InductionResult withRests(List<String> others) {
-        return new InductionResult(module, obligations, others, unconfirmed, findings, notes, constants);
+        return new InductionResult(module, obligations, others, unconfirmed, findings, notes, constants, provisos);
     }
 
     public InductionResult withNotes(List<String> others) {
-        return new InductionResult(module, obligations, rests, unconfirmed, findings, others, constants);
+        return new InductionResult(module, obligations, rests, unconfirmed, findings, others, constants, provisos);
     }
 
     public InductionResult withConstants(List<String> others) {
-        return new InductionResult(module, obligations, rests, unconfirmed, findings, notes, others);
+        return new InductionResult(module, obligations, rests, unconfirmed, findings, notes, others, provisos);
+    }
+
+    /** Returns this result with those of some inferred conditions as its provisos on which it relies. */
+    public InductionResult provided(List<String> inferred) {
+        return new InductionResult(module, obligations, rests, unconfirmed, findings, notes, constants,
+                inferred.stream().filter(rests::contains).toList());
     }
 
     public InductionResult plus(Judgement obligation) {
@@ -90,12 +98,12 @@ public record InductionResult(String module, List<Judgement> obligations, List<S
     /** Returns this result with a part that only the sorted encoding has accepted, which becomes the last of the rests. */
     public InductionResult plusUnconfirmed(String part) {
         return new InductionResult(module, obligations, joined(rests, List.of(part)),
-                joined(unconfirmed, List.of(Finding.of(FindingKind.UNCONFIRMED_PROOF, part))), findings, notes, constants);
+                joined(unconfirmed, List.of(Finding.of(FindingKind.UNCONFIRMED_PROOF, part))), findings, notes, constants, provisos);
     }
 
     /** Returns this result with some findings before its own. */
     public InductionResult afterFindings(List<Finding> first) {
-        return new InductionResult(module, obligations, rests, unconfirmed, joined(first, findings), notes, constants);
+        return new InductionResult(module, obligations, rests, unconfirmed, joined(first, findings), notes, constants, provisos);
     }
 
     public InductionResult plusNotes(List<String> more) {

@@ -5,6 +5,7 @@ import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
+import dev.synod.prove.search.counting.Supersets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -46,7 +47,7 @@ final class FactSelection {
 
     /** Splits a goal into cases, and works on each up to a limit until one fails. Returns whether the goal is proved. */
     boolean prove(Goal goal) {
-        return proveCases(goal::byActions, conjuncts, List.of()) && goal.isProved();
+        return proveCases(goal::byActions, conjuncts, List.of(), Supersets.of(goal)) && goal.isProved();
     }
 
     /**
@@ -54,20 +55,20 @@ final class FactSelection {
      *
      * @param splits the formulas by which the goal has been split so far
      */
-    private boolean proveCases(Supplier<List<Goal.Case>> split, Map<String, Set<Term>> facts, List<Term> splits) {
+    private boolean proveCases(Supplier<List<Goal.Case>> split, Map<String, Set<Term>> facts, List<Term> splits, Supersets supersets) {
         List<Goal.Case> cases = Deadline.within(limit, split, List.of());
         for (Goal.Case each : cases) {
             Map<String, Set<Term>> translated = new LinkedHashMap<>();
             facts.forEach((name, parts) -> translated.put(name,
                     parts.stream().flatMap(part -> each.translation().apply(part).stream()).collect(Collectors.toSet())));
-            if (!proveParts(each.goal(), translated, splits)) {
+            if (!proveParts(each.goal(), translated, splits, supersets.within(each))) {
                 return false;
             }
         }
         return !cases.isEmpty();
     }
 
-    private boolean proveParts(Goal goal, Map<String, Set<Term>> facts, List<Term> splits) {
+    private boolean proveParts(Goal goal, Map<String, Set<Term>> facts, List<Term> splits, Supersets supersets) {
         if (goal.isProved()) {
             return true;
         } else if (!goal.parts().isEmpty()) {
@@ -75,16 +76,16 @@ final class FactSelection {
             Set<Term> earlier = new HashSet<>(facts.getOrDefault(EARLIER, Set.of()));
             Terms.conjuncts(goal.conclusion()).stream().filter(part -> part.is(Op.ALL)).forEach(earlier::add);
             more.put(EARLIER, earlier);
-            return goal.parts().stream().allMatch(part -> proveParts(part, more, splits));
+            return goal.parts().stream().allMatch(part -> proveParts(part, more, splits, supersets));
         }
         Set<Term> optional = Selections.all(facts);
         List<Term> own = goal.facts().stream().filter(fact -> !optional.contains(fact)).toList();
         Optional<Term> condition = splits.size() == DEPTH ? Optional.empty() : CaseSplits.best(own, goal.conclusion(), splits);
-        Selections selections = new Selections(goal, facts, likely, successful);
+        Selections selections = new Selections(goal, facts, likely, successful, supersets);
         if (Deadline.within(limit, condition.isEmpty() ? selections::tryAll : selections::tryLikely, false)) {
             return true;
         }
         return condition.isPresent() && proveCases(() -> goal.byCases(condition.get()), facts,
-                Stream.concat(splits.stream(), condition.stream()).toList());
+                Stream.concat(splits.stream(), condition.stream()).toList(), supersets);
     }
 }

@@ -199,7 +199,7 @@ public final class InductionSearch implements AutoCloseable {
         }
         return new Lemma(premise, lemma, CompletableFuture.supplyAsync(() -> {
             try {
-                for (LeafProof.FirstOrder form : lemma.firstOrder(List.of(Set.of(Op.ENABLED)))) {
+                for (LeafProof.FirstOrder form : forms(lemma)) {
                     List<Consequence> unfolded = unfolding ? Deadline.within(time, () -> equations(form), List.of()) : List.of();
                     Goal goal = form.with(List.of(), unfolded);
                     if (cache != null && lemma.recall(cache)) {
@@ -210,12 +210,21 @@ public final class InductionSearch implements AutoCloseable {
                     if (proved && cache != null) {
                         lemma.remember(cache);
                     }
+                    if (proved) {
+                        break;
+                    }
                 }
                 return lemma.isProved();
             } catch (UnsupportedException | StackOverflowError e) {
                 return false;
             }
         }, pool));
+    }
+
+    /** A recursion that adds is first taken as a sum. If that fails, its equations may still give a proof. */
+    private static List<LeafProof.FirstOrder> forms(LeafProof lemma) {
+        return lemma.firstOrder(List.of(Set.of(Op.ENABLED))).stream()
+                .flatMap(form -> Stream.concat(form.withSums().stream(), Stream.of(form))).toList();
     }
 
     private List<Consequence> equations(LeafProof.FirstOrder form) {

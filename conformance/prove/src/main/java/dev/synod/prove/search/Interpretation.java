@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 record Interpretation(Map<Name, Object> values) {
     /** Returns whether a term calls a name about which the solver knows only what the facts say. */
     static boolean isUninterpreted(Term term) {
-        return term.is(Op.CALL) && !Counting.isCounting(term);
+        return term.is(Op.CALL) && !Counting.isCounting(term) && !Counting.isSum(term);
     }
 
     @Nullable Boolean truth(Term formula) {

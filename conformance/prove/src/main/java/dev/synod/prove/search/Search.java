@@ -6,7 +6,6 @@ import static dev.synod.prove.logic.Terms.in;
 import static dev.synod.prove.logic.Terms.number;
 
 import com.microsoft.z3.Context;
-import dev.synod.prove.encoding.Counting;
 import dev.synod.prove.encoding.Style;
 import dev.synod.prove.encoding.Style.Option;
 import dev.synod.prove.kernel.Consequence;
@@ -19,6 +18,7 @@ import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
 import dev.synod.prove.obligations.Leaf;
+import dev.synod.prove.search.counting.CountingSearch;
 import dev.synod.spec.resolved.Definition;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -66,17 +67,6 @@ public final class Search {
         public static final List<Attempt> ALL = Stream.concat(
                 Style.PORTFOLIO.stream().map(style -> new Attempt(style, style.has(Option.INTEGERS), null)),
                 Stream.of(new Attempt(Style.PORTFOLIO.get(0), true, null))).toList();
-
-        /** Adds an attempt with the laws of sizes for a goal that counts. It comes last if a cited theorem may do without them. */
-        static List<Attempt> suiting(Goal goal, List<Attempt> attempts) {
-            List<Term> counting = goal.facts().stream().filter(fact -> fact.has(Counting::isCounting)).toList();
-            if (!attempts.equals(ALL) || counting.isEmpty() && !goal.conclusion().has(Counting::isCounting)) {
-                return attempts;
-            }
-            List<Attempt> more = new ArrayList<>(attempts);
-            more.add(counting.stream().anyMatch(fact -> fact.is(Op.ALL)) ? more.size() : 1, new Attempt(Style.SIZES, false, null));
-            return more;
-        }
     }
 
     /** A goal, the attempts that may still succeed with more time, and its parts. */
@@ -85,17 +75,25 @@ public final class Search {
         private final List<Attempt> attempts;
         private final List<Attempt> all;
         private @Nullable List<Task> parts;
+        private final boolean counts;
+        private @Nullable List<CountingSearch> counting;
         private boolean soughtCountermodel;
         private boolean unprovable;
 
         Task(Goal goal, List<Attempt> attempts) {
             this.goal = goal;
-            all = Attempt.suiting(goal, attempts);
+            all = attempts;
+            counts = attempts.equals(Attempt.ALL) && (CountingSearch.suits(goal) || wantsATuple(goal));
             this.attempts = new ArrayList<>(all);
         }
 
         boolean isExhausted() {
-            return !goal.isProved() && parts != null && (parts.isEmpty() ? attempts.isEmpty() : parts.stream().anyMatch(Task::isExhausted));
+            return !goal.isProved() && parts != null
+                    && (parts.isEmpty() ? attempts.isEmpty() && hasCounted() : parts.stream().anyMatch(Task::isExhausted));
+        }
+
+        private boolean hasCounted() {
+            return !counts || unprovable || counting != null && counting.stream().anyMatch(CountingSearch::isExhausted);
         }
 
         boolean isUnprovable() {
@@ -106,7 +104,7 @@ public final class Search {
             if (goal.isProved() || parts == null) {
                 return false;
             }
-            return parts.isEmpty() ? attempts.size() < all.size() && attempts.stream().allMatch(Attempt::models)
+            return parts.isEmpty() ? attempts.size() < all.size() && attempts.stream().allMatch(Attempt::models) && hasCounted()
                     : parts.stream().anyMatch(Task::isSaturated);
         }
 
@@ -121,11 +119,29 @@ public final class Search {
                 parts = goal.isProved() ? List.of() : goal.parts().stream().map(part -> new Task(part, all)).toList();
             }
             if (parts.isEmpty()) {
+                // A proof that cites theorems about sizes can usually do without further lemmas.
+                if (CountingSearch.suits(goal) && goal.facts().stream().noneMatch(CountingSearch::isLibraryTheorem)) {
+                    count(search -> search.proveBriefly(slice));
+                }
                 untried.forEach(attempt -> run(attempt, slice));
+                count(search -> search.prove(slice));
                 giveUpIfUnprovable();
                 return goal.isProved();
             }
             return parts.stream().allMatch(part -> part.prove(slice));
+        }
+
+        private void count(Predicate<CountingSearch> attempt) {
+            if (goal.isProved() || hasCounted()) {
+                return;
+            } else if (counting == null) {
+                counting = CountingSearch.ofCases(goal);
+            }
+            for (CountingSearch each : counting) {
+                if (!attempt.test(each)) {
+                    return;
+                }
+            }
         }
 
         private void giveUpIfUnprovable() {
@@ -263,6 +279,18 @@ public final class Search {
             // The step that applies an induction rule seldom needs the equations.
             alternatives.addAll(most > 0 ? first + 1 : first, withEquations(form, choices));
         }
+        if (!proof.isProved() && attempts.equals(Attempt.ALL)) {
+            int place = most > 0 ? alternatives.size() : first + 1;
+            form.withSums().ifPresent(summed -> alternatives.add(place, new Task(summed.with(List.of()), attempts)));
+        }
+    }
+
+    /** No trigger builds the cell in which a row meets a column. The simplification before counting solves for its components. */
+    private static boolean wantsATuple(Goal goal) {
+        Term wanted = goal.conclusion();
+        boolean existential = wanted.is(Op.EXISTS) || wanted.is(Op.NOT) && wanted.arg(0).args().contains(Terms.of(Op.SET));
+        return existential && Stream.concat(Stream.of(wanted), goal.facts().stream())
+                .anyMatch(formula -> formula.has(part -> part.is(Op.PRODUCT) || part.is(Op.RECORDS) || part.is(Op.IMAGE)));
     }
 
     private static boolean hasUnknownFactor(Term term) {
@@ -287,8 +315,7 @@ public final class Search {
         List<Goal> goals = new ArrayList<>();
         choices.forEach(choice -> selections.forEach(selection -> goals.add(form.with(choice, selection))));
         // Lemmas such as FS_RemoveElement have instances without end, and those that a recursion needs are among the facts now.
-        List<Term> counting = form.facts().stream().filter(fact -> fact.is(Op.ALL) && fact.has(Counting::isCounting)
-                && !fact.has(part -> part.is(Op.CALL) && !isBundled(part.name()))).toList();
+        List<Term> counting = form.facts().stream().filter(CountingSearch::isLibraryTheorem).toList();
         if (!counting.isEmpty()) {
             goals.add(0, goals.get(0).keeping(fact -> !counting.contains(fact)));
         }

@@ -6,6 +6,8 @@ import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.search.Search.Attempt;
+import dev.synod.prove.search.counting.CountingSearch;
+import dev.synod.prove.search.counting.Supersets;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -17,6 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives one case of an induction to the solver with different selections of facts, in rounds of growing length. The whole invariant usually
@@ -35,6 +38,9 @@ final class Selections {
     private final Map<String, Set<Term>> facts;
     private final List<Set<String>> likely;
     private final List<Choice> successful;
+    /** The selection for the attempts that are made with only one. */
+    private final Set<String> most;
+    private final @Nullable CountingSearch counting;
     private final Map<Set<String>, Goal> reduced = new HashMap<>();
     /** The choices with which the solver has run out of instances. More time does not help them, but more facts may. */
     private final Set<Choice> saturated = new HashSet<>();
@@ -55,11 +61,13 @@ final class Selections {
      * @param likely     the sets of names to try; the first is part of every other
      * @param successful what has proved earlier cases, the latest first; a success is added
      */
-    Selections(Goal goal, Map<String, Set<Term>> facts, List<Set<String>> likely, List<Choice> successful) {
+    Selections(Goal goal, Map<String, Set<Term>> facts, List<Set<String>> likely, List<Choice> successful, Supersets supersets) {
         this.goal = goal;
         this.facts = facts;
         this.likely = likely;
         this.successful = successful;
+        most = likely.size() > 2 ? likely.get(1) : Set.copyOf(facts.keySet());
+        counting = CountingSearch.suits(goal) ? new CountingSearch(keeping(most), supersets) : null;
     }
 
     static Set<Term> all(Map<String, Set<Term>> facts) {
@@ -68,29 +76,34 @@ final class Selections {
 
     /** Tries the most promising choices briefly, and returns whether the goal is proved. */
     boolean tryLikely() {
-        return proves(new Choice(likely.get(0), USUAL)) || successful.stream().limit(RECENT).toList().stream().anyMatch(this::proves)
-                || provesWithLikely(USUAL);
+        return proves(new Choice(likely.get(0), USUAL)) || counting != null && CountingSearch.isLikely(goal) && counting.proveBriefly(slice)
+                || successful.stream().limit(RECENT).toList().stream().anyMatch(this::proves) || provesWithLikely(USUAL);
     }
 
     /** Searches until the goal is proved, nothing is left to try, or the current {@link Deadline} ends it. */
     boolean tryAll() {
         List<String> related = related();
-        Set<String> most = Set.copyOf(facts.keySet());
         do {
             unfinished = false;
             Duration longer = slice.multipliedBy(GROWTH);
             if (tryLikely() || likely.stream().limit(RECENT).anyMatch(names -> grow(names, related))
-                    || provesWithLikely(CLAUSAL.get(1)) || provesWithLikely(CLAUSAL.get(2))
+                    || provesWithLikely(CLAUSAL.get(1)) || provesWithLikely(CLAUSAL.get(2)) || provesByCounting()
                     || trySmallest(likely.size() - 1, longer) || trySmallest(RECENT, longer.multipliedBy(GROWTH))
                     || related.stream().anyMatch(name -> proves(new Choice(with(likely.get(0), name), USUAL)))
                     || CLAUSAL.stream().anyMatch(this::provesWithLikely)
-                    || Attempt.suiting(goal, Attempt.ALL).stream()
-                            .anyMatch(attempt -> proves(new Choice(likely.size() > 2 ? likely.get(1) : most, attempt)))) {
+                    || Attempt.ALL.stream().anyMatch(attempt -> proves(new Choice(most, attempt)))) {
                 return true;
             }
             slice = longer;
         } while (unfinished);
         return false;
+    }
+
+    private boolean provesByCounting() {
+        if (counting != null && !counting.prove(slice)) {
+            unfinished |= !counting.isExhausted();
+        }
+        return goal.isProved();
     }
 
     /** Gives more time to the smallest of the likely selections that have run out of it. */

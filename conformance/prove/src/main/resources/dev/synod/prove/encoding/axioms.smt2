@@ -194,6 +194,10 @@
               (and (mem (argument a b) (dom a)) (not (= (app a (argument a b)) (app b (argument a b)))))))
      :pattern ((equal1 a b)))))
 
+; Sums have no axioms. The reserved symbol keeps a cached proof about them from applying to a user's operator.
+;; sum
+(declare-fun sum (U U) U)
+
 ; Cardinality and IsFiniteSet of module FiniteSets. FiniteSetFacts.tla states the axioms in TLA+, by the same names.
 ;; card finite
 (declare-fun card (U) U)

@@ -65,10 +65,11 @@ class GeneratedTheoremsTest {
         long first = Long.getLong("synod.seed", System.currentTimeMillis());
         Trial trial = new Trial(folder);
         for (long seed = first; trial.total() < Integer.getInteger("synod.theorems", 5_000) && trial.wrong().isEmpty(); seed++) {
-            switch (Math.floorMod(seed, 6)) {
+            switch (Math.floorMod(seed, 7)) {
                 case 0 -> trial.run(Mode.WHOLE_RECURSIVE, seed, MODULE / 2);
                 case 1 -> trial.run(Mode.WHOLE_CONSTRUCTS, seed, MODULE);
                 case 2 -> trial.run(Mode.AUTOMATIC, seed, MODULE / 2);
+                case 3 -> trial.run(Mode.WHOLE_COUNTING, seed, MODULE / 2);
                 default -> trial.run(Mode.WHOLE, seed, MODULE);
             }
             System.out.println("After seed " + seed + ": " + trial.counts());
@@ -88,6 +89,7 @@ class GeneratedTheoremsTest {
                 case 1 -> trial.run(Mode.REFUTING, seed, MODULE / 5);
                 case 2, 14 -> trial.run(Mode.UNSORTED, seed, MODULE);
                 case 5 -> trial.run(Mode.CONSTRUCTS, seed, MODULE);
+                case 6, 18 -> trial.run(Mode.COUNTING, seed, MODULE);
                 case 3, 15 -> trial.run(Mode.PROJECTS, seed, MODULE / 10);
                 case 4, 10, 16, 22 -> trial.run(Mode.AUTOMATIC, seed, MODULE / 2);
                 default -> trial.run(Mode.WHOLE, seed, MODULE);
@@ -128,6 +130,35 @@ class GeneratedTheoremsTest {
                 default -> trial.run(Mode.RECURSIVE, seed, MODULE);
             }
             System.out.println("After seed " + seed + ": " + trial.counts());
+        }
+        judge(trial, first);
+    }
+
+    @Tag("sweep")
+    @Test
+    void aSampleOfSizesAndSums(@TempDir Path folder) throws IOException {
+        long seed = Long.getLong("synod.seed", 1);
+        Trial trial = new Trial(folder);
+        trial.run(Mode.COUNTING, seed, 100);
+        judge(trial, seed);
+    }
+
+    @Test
+    @Tag("sweep")
+    void aSizeForAnInfiniteSetIsCaught(@TempDir Path folder) throws IOException, ReflectiveOperationException {
+        try (SeededCopy copy = new SeededCopy(folder, "kernel/CountingLemmas",
+                List.of("implies(finite(set), eq(size(set), total(", "implies(Terms.TRUE, eq(size(set), total("))) {
+            assertThat(copy.call(SeededUnsoundnessTest.class, "search", Mode.COUNTING.name(), folder)).contains("false and proved");
+        }
+    }
+
+    @Test
+    @Tag("deep")
+    void manySizesAndSums(@TempDir Path folder) throws IOException {
+        long first = Long.getLong("synod.seed", System.currentTimeMillis());
+        Trial trial = new Trial(folder);
+        for (long seed = first; trial.total() < Integer.getInteger("synod.theorems", 1_000) && trial.wrong().isEmpty(); seed++) {
+            trial.run(Mode.COUNTING, seed, MODULE);
         }
         judge(trial, first);
     }

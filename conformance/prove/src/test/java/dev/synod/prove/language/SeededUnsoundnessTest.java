@@ -71,6 +71,10 @@ class SeededUnsoundnessTest {
                     "recursive.state().stream()).map(arg -> at(arg, now, next))",
                     "recursive.state().stream()).map(arg -> at(arg, new At(0), new At(1)))"),
             new Bug("a quantifier ranges over state functions", Mode.RECURSIVE, "logic/Term", "isRigid() && loose == 0", "loose == 0"),
+            new Bug("counting: an element with two names counts twice", Mode.COUNTING, "kernel/CountingLemmas", "named.subList(0, index)",
+                    "named.subList(0, 0)"),
+            new Bug("counting: an infinite sum has a value", Mode.COUNTING, "kernel/CountingLemmas", "and(finite(set), integers)",
+                    "integers"),
             new Bug("< is encoded as =<", Mode.UNSORTED, "encoding/Encoder", "t.is(Op.LE) ? \"<=\" : \"<\"", "\"<=\""));
     private static final int MOST = 10_000;
     private static final int MOST_PROJECTS = 300;

@@ -93,7 +93,7 @@ class SlipsTest {
     @CsvSource(delimiter = ';', textBlock = """
             Spec => []Inv BY Start, PTL DEF Spec;         It follows if you add: BY Step
             Spec => []Inv BY Start, Step, PTL;            It follows if you add: DEF Spec
-            SumSet({}) = 0 OBVIOUS;                       It follows if you add: BY SumSetEmpty
+            ProductSet({}) = 1 OBVIOUS;                       It follows if you add: BY ProductSetEmpty
             \\A n \\in Nat : P(n) BY Base, Successor;      It follows if you add: BY NatInduction
             """)
     void aForgottenPremiseOrBundledTheoremEndsTheSearch(String theorem, String advice) throws IOException {
@@ -189,11 +189,12 @@ class SlipsTest {
     @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-            FiniteSetsExt;         FiniteSetsExtTheorems has similar theorems: SumSetEmpty,
-            FiniteSetsExtTheorems; It follows if you add: BY SumSetEmpty
+            FiniteSetsExt;         FiniteSetsExtTheorems has similar theorems: ProductSetEmpty,
+            FiniteSetsExtTheorems; It follows if you add: BY ProductSetEmpty
             """)
     void theAdviceNamesABundledLemma(String extended, String advice) throws IOException {
-        assertThat(leaf(check(module("EXTENDS Integers, " + extended + " THEOREM SumSet({}) = 0 OBVIOUS"), Duration.ofSeconds(3))).story())
+        assertThat(leaf(check(module("EXTENDS Integers, " + extended + " THEOREM ProductSet({}) = 1 OBVIOUS"),
+                Duration.ofSeconds(3))).story())
                 .anyMatch(line -> line.contains(advice));
     }
 

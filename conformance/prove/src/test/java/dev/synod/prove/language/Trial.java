@@ -12,6 +12,7 @@ import dev.synod.prove.backends.Backends.Portfolio;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.entailment.Sorted;
 import dev.synod.prove.entailment.Translation;
+import dev.synod.prove.kernel.LeafProof;
 import dev.synod.prove.language.CheckedLeaf.Standing;
 import dev.synod.prove.language.ProjectGenerator.Project;
 import dev.synod.prove.language.TheoremGenerator.Oracle;
@@ -21,6 +22,7 @@ import dev.synod.prove.obligations.Leaf;
 import dev.synod.prove.obligations.Walk;
 import dev.synod.prove.search.Search;
 import dev.synod.prove.search.Solving;
+import dev.synod.prove.search.counting.CountingSearch;
 import dev.synod.prove.solver.Z3Library;
 import dev.synod.spec.Specification;
 import dev.synod.spec.sany.SpecificationReader;
@@ -50,6 +52,7 @@ final class Trial {
     private static final Duration LIMIT = Duration.ofMillis(15);
     private static final Duration WHOLE_LIMIT = Duration.ofMillis(30);
     private static final Duration RECURSIVE_LIMIT = Duration.ofMillis(24);
+    private static final Duration COUNTING_LIMIT = Duration.ofMillis(200);
     private static final Duration PROJECT_LIMIT = Duration.ofMillis(200);
 
     private final Path folder;
@@ -65,6 +68,8 @@ final class Trial {
         UNSORTED,
         /** The same, for theorems about recursive definitions and some temporal ones with quantifiers. */
         RECURSIVE,
+        /** Only the lemmas about sizes and sums, for theorems about these. */
+        COUNTING,
         /** The sorted encoding. */
         SORTED,
         /** The sorted encoding without the tests that follow it, for a theorem about each of its listed constructs. */
@@ -79,6 +84,8 @@ final class Trial {
         WHOLE_RECURSIVE,
         /** The same, for the theorems of {@link #CONSTRUCTS}. */
         WHOLE_CONSTRUCTS,
+        /** The same, for the theorems of {@link #COUNTING}. */
+        WHOLE_COUNTING,
         /** Automatic induction as for a user, for which each theorem is a property of a specification with one state. */
         AUTOMATIC,
         /** Projects with one theorem each, judged by the verdict that a user gets. */
@@ -132,6 +139,10 @@ final class Trial {
         } else if (mode == Mode.CONSTRUCTS || mode == Mode.WHOLE_CONSTRUCTS) {
             definitions = ConstructGenerator.INSTANCES;
             written(mode, seed, decided(Stream.generate(new ConstructGenerator(seed)::next).limit(size).toList()));
+            return;
+        } else if (mode == Mode.COUNTING || mode == Mode.WHOLE_COUNTING) {
+            definitions = CountingGenerator.DEFINITIONS;
+            written(mode, seed, decided(Stream.generate(new CountingGenerator(seed)::next).limit(size).toList()));
             return;
         } else if (mode == Mode.PROJECTS) {
             ProjectGenerator projects = new ProjectGenerator(seed);
@@ -218,6 +229,7 @@ final class Trial {
             case RECURSIVE -> new ProofChecker(new ModuleProofs.Settings(null, recursiveLimit(), Duration.ZERO, null,
                     new Portfolio(List.of(new Search.Attempt(attempt.style(), false, context)), false)));
             case WHOLE_RECURSIVE -> new ProofChecker().within(RECURSIVE_LIMIT.multipliedBy(3));
+            case WHOLE_COUNTING -> new ProofChecker().within(COUNTING_LIMIT);
             case SORTED -> new ProofChecker(new ModuleProofs.Settings(null, LIMIT.multipliedBy(20), Duration.ZERO, null,
                     new Portfolio(List.of(), true)));
             case REFUTING -> new ProofChecker(new ModuleProofs.Settings(null, LIMIT, LIMIT.multipliedBy(6), null,
@@ -230,6 +242,9 @@ final class Trial {
     private void written(Mode mode, long seed, List<Decided> theorems) throws IOException {
         if (mode == Mode.CONSTRUCTS || mode == Mode.SORTED_RECURSIVE) {
             unguarded(mode, seed, theorems);
+            return;
+        } else if (mode == Mode.COUNTING) {
+            counted(seed, theorems);
             return;
         }
         StringBuilder text = new StringBuilder();
@@ -250,11 +265,29 @@ final class Trial {
         }
     }
 
-    /** The list of constructs and the test of added facts would hide an error of the encoding. */
-    private void unguarded(Mode mode, long seed, List<Decided> theorems) throws IOException {
-        FlatModule flat = FlatModule.read(module(IntStream.range(0, theorems.size())
+    private FlatModule flat(List<Decided> theorems) throws IOException {
+        return FlatModule.read(module(IntStream.range(0, theorems.size())
                 .mapToObj(i -> theorems.get(i).theorem().text("T" + i, theorems.get(i).value())).collect(Collectors.joining("\n"))),
                 List.of(), Map.of());
+    }
+
+    /** A counterexample would end the search before it has tried all lemmas. */
+    private void counted(long seed, List<Decided> theorems) throws IOException {
+        Map<String, List<Leaf>> leaves = new HashMap<>();
+        Walk.theorems(flat(theorems).resolved()).forEach(theorem -> leaves.put(theorem.source().name(), theorem.leaves()));
+        Search.warmUp();
+        for (int i = 0; i < theorems.size(); i++) {
+            LeafProof proof = new LeafProof(Objects.requireNonNull(leaves.get("T" + i)).get(0));
+            for (LeafProof.FirstOrder form : proof.firstOrder(List.of(Set.of()))) {
+                CountingSearch.ofCases(form.withSums().orElse(form).with(List.of())).forEach(search -> search.prove(WHOLE_LIMIT));
+            }
+            note(Mode.COUNTING, seed, theorems.get(i), proof.isProved() ? "proved" : "open");
+        }
+    }
+
+    /** The list of constructs and the test of added facts would hide an error of the encoding. */
+    private void unguarded(Mode mode, long seed, List<Decided> theorems) throws IOException {
+        FlatModule flat = flat(theorems);
         Duration limit = LIMIT.multipliedBy(20);
         Sorted sorted = new Sorted(new Translation.Settings(flat, null, limit, Solving.starting(List.of(Set.of()))));
         Map<String, List<Leaf>> leaves = new HashMap<>();

@@ -7,6 +7,7 @@ import com.microsoft.z3.Status;
 import dev.synod.evaluate.Evaluator;
 import dev.synod.evaluate.Truth;
 import dev.synod.evaluate.trace.ReferenceValues;
+import dev.synod.prove.counterexamples.LargeSets;
 import dev.synod.prove.counterexamples.Reading;
 import dev.synod.prove.counterexamples.SmallModel;
 import dev.synod.prove.encoding.sorted.FlatModule;
@@ -40,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -83,17 +85,29 @@ public final class Structures {
      * @return the smallest that was found and that an evaluator confirms which knows nothing of the solver
      */
     public Optional<Structure> refute(Claim claim) {
-        return new Opening(specification).of(claim).stream().map(this::refuted).flatMap(Optional::stream).findFirst();
+        return refute(claim, List.of(SIZES));
     }
 
-    private Optional<Structure> refuted(Claim claim) {
+    /** Looks likewise, and then among structures with more values, which a wrong bound on sizes may need. */
+    Optional<Structure> refuteWithLargeSets(Claim claim) {
+        Stream<int[]> large = LargeSets.SIZES.stream().map(size -> new int[] {size, size, 0});
+        return refute(claim, Stream.concat(Stream.of(SIZES), large).toList());
+    }
+
+    private Optional<Structure> refute(Claim claim, List<int[]> sizes) {
+        return new Opening(specification).of(claim).stream().flatMap(part -> refuted(part, sizes).stream()).findFirst();
+    }
+
+    private Optional<Structure> refuted(Claim claim, List<int[]> sizes) {
         long[] left = {settings.each().toMillis()};
-        for (int[] size : SIZES) {
-            Knowledge known = new Knowledge(true);
+        Knowledge known = new Knowledge(true);
+        for (int[] size : sizes) {
             for (int i = 0; i < MOST && left[0] > 0; i++) {
                 Deadline.checkNow();
                 try (Context z3 = Z3Library.open()) {
-                    Universe universe = new Universe(size[0], -1, size[1], size[2], specification.texts());
+                    // The sets of more than eight numbers do not fit into a universe.
+                    int lowest = LargeSets.SIZES.contains(size[1]) ? 0 : -1;
+                    Universe universe = new Universe(size[0], lowest, size[1], size[2], specification.texts());
                     Translation translation = new Translation(settings, z3, universe, known, Set.of(), claim);
                     Optional<Structure> found = refuted(translation, claim, known, left).flatMap(each -> confirmed(claim, each));
                     if (found.isPresent()) {

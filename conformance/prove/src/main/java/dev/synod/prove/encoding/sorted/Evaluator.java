@@ -102,19 +102,20 @@ public final class Evaluator implements StandardModules.Operands {
 
     @Override
     public void need(BoolExpr is, Origin at, String what, boolean finiteness) {
+        need(new Need(is, at, what, finiteness, false));
+    }
+
+    private void need(Need need) {
+        BoolExpr is = need.is();
         if (needs == null || is.isTrue()) {
             return;
         }
         List<BoolExpr> open = Logic.parts(is).stream().filter(p -> facts.stream().noneMatch(f -> f.contains(p))).toList();
         if (!open.isEmpty()) {
-            needs.add(new Need(logic.and(open), at, what, finiteness));
+            needs.add(new Need(logic.and(open), need.at(), need.what(), need.finiteness(), need.nested()));
             // It will be shown here, so that nobody has to ask again as long as this is known.
             facts.element().addAll(open);
         }
-    }
-
-    private void need(Need need) {
-        need(need.is(), need.at(), need.what(), need.finiteness());
     }
 
     /** Evaluates something under a condition; what it needs, it needs only then. */
@@ -139,7 +140,7 @@ public final class Evaluator implements StandardModules.Operands {
             needs = before;
         }
         for (Need each : inner) {
-            need(logic.all(over, logic.implies(fact, each.is())), each.at(), each.what());
+            need(new Need(logic.all(over, logic.implies(fact, each.is())), each.at(), each.what(), each.finiteness(), true));
         }
         return result;
     }

@@ -11,10 +11,16 @@ import dev.synod.spec.Origin;
  * @param at   where it is needed
  * @param what what would be wrong, as the end of a sentence that begins with the place
  * @param finiteness whether the condition is that a set is finite
+ * @param nested     whether it comes from under a quantifier or guard of a formula
  */
-public record Need(BoolExpr is, Origin at, String what, boolean finiteness) {
+public record Need(BoolExpr is, Origin at, String what, boolean finiteness, boolean nested) {
+    /** Returns whether the condition is that one set is finite, whatever else holds. */
+    public boolean isPlainFiniteness() {
+        return finiteness && !nested;
+    }
+
     /** Creates a condition other than that a set is finite. */
     public Need(BoolExpr is, Origin at, String what) {
-        this(is, at, what, false);
+        this(is, at, what, false, false);
     }
 }

@@ -16,6 +16,7 @@ import java.util.Map;
  */
 public final class Universe {
     private static final int MANY = 256;
+    private static final int FEW = 4;
 
     /** How many values each sort of unknown values has. */
     public final int size;
@@ -27,6 +28,7 @@ public final class Universe {
     private final List<String> texts;
     private final Map<String, EnumSort<?>> sorts = new HashMap<>();
     private final Map<String, Integer> sizes = new HashMap<>();
+    private boolean fewSets;
 
     /**
      * Makes a world.
@@ -55,6 +57,20 @@ public final class Universe {
             throw new UntranslatableException("has more values than a finite instance can hold", null);
         }
         sizes.put(sort, values);
+    }
+
+    /** Lets a quantifier over the subsets of a large set range over only a few, which the solver chooses. That suffices for quorums. */
+    public Universe withFewSets() {
+        fewSets = true;
+        return this;
+    }
+
+    /** Returns how many sets there are to be of some number of elements. */
+    int sets(int elements) {
+        if (fewSets && elements > FEW) {
+            return FEW;
+        }
+        return elements > 8 ? Integer.MAX_VALUE : 1 << elements;
     }
 
     /** Returns how many values a sort has. */

@@ -148,7 +148,7 @@ public final class Values {
                     return many;
                 });
             }
-            logic.universe.sized(kind.toString(), elements > 8 ? Integer.MAX_VALUE : 1 << elements);
+            logic.universe.sized(kind.toString(), logic.universe.sets(elements));
         } else if ((kind instanceof Kind.Fun || kind instanceof Kind.Seq) && logic.universe != null) {
             // Not all that there are, but as many as an example needs.
             logic.universe.sized(kind.toString(), FEW);

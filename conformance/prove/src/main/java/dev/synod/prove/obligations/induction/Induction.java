@@ -310,7 +310,7 @@ public final class Induction {
                 }
                 List<Need> open = new ArrayList<>();
                 for (Need need : found.needs()) {
-                    if (need.finiteness()) {
+                    if (need.isPlainFiniteness()) {
                         counted.add(name);
                         narrowing.add(name);
                         assumptions.add(known(name, need.is()));
@@ -437,7 +437,7 @@ public final class Induction {
                 rests.add("what is known of the sizes of finite sets");
             }
             rests.addAll(assumed);
-            counted.forEach(name -> rests.add("the sets that " + name + " counts are finite"));
+            rests.addAll(assumedFinite());
             sizes.forEach((constant, size) -> rests.add(bound(constant, size)));
             known.constants().forEach((name, kind) -> {
                 if (!(kind instanceof Kind.Thing)) {
@@ -445,6 +445,11 @@ public final class Induction {
                 }
             });
             return rests;
+        }
+
+        /** Returns those of the rests that take sets to be finite. */
+        public List<String> assumedFinite() {
+            return counted.stream().map(name -> "the sets that " + name + " counts are finite").toList();
         }
 
         private final List<Obligation.Known> held = new ArrayList<>();
@@ -468,7 +473,7 @@ public final class Induction {
             for (Need need : asked) {
                 if (!need.is().isTrue() && !settled.contains(need.is())) {
                     // What is about constants alone follows from what is assumed of them, if at all.
-                    tasks.add(task(guarded && !need.finiteness() || dependsOnState(need.is()) ? all : assumptions, need));
+                    tasks.add(task(guarded && !need.isPlainFiniteness() || dependsOnState(need.is()) ? all : assumptions, need));
                     // What is needed later may rely on this, which is shown by itself.
                     all.add(new Obligation.Known("", need.is()));
                 }

@@ -321,7 +321,7 @@ public final class Steps {
     private List<Need> needs(Step step, List<Need> more) {
         List<Need> needs = new ArrayList<>(step.needs());
         BoolExpr when = logic.and(step.when());
-        more.forEach(n -> needs.add(new Need(logic.implies(when, n.is()), n.at(), n.what(), n.finiteness())));
+        more.forEach(n -> needs.add(new Need(logic.implies(when, n.is()), n.at(), n.what(), n.finiteness(), n.nested())));
         return needs;
     }
 

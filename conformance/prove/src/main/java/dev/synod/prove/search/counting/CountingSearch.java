@@ -1,0 +1,101 @@
+package dev.synod.prove.search.counting;
+
+import dev.synod.prove.encoding.Counting;
+import dev.synod.prove.encoding.Style;
+import dev.synod.prove.kernel.Goal;
+import dev.synod.prove.logic.Deadline;
+import dev.synod.prove.logic.Op;
+import dev.synod.prove.logic.Term;
+import dev.synod.spec.resolved.Definition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** Tries to prove a goal by counting: first with few instances of the lemmas, and then with more. It can be resumed with more time. */
+@NullMarked
+public final class CountingSearch {
+    /** The lemmas make a goal larger, so it gets this many of the time slices that other attempts get. */
+    private static final int SLICES = 3;
+    private static final List<Attempt> ATTEMPTS = List.of(new Attempt(false, Style.COUNTED.get(0), SLICES),
+            new Attempt(true, Style.COUNTED.get(0), SLICES), new Attempt(true, Style.COUNTED.get(1), 1),
+            new Attempt(true, Style.INDUCTION.get(1), 1));
+
+    private final Goal goal;
+    private final Supersets supersets;
+    private final Map<Boolean, Goal> prepared = new HashMap<>();
+    private final List<Attempt> open = new ArrayList<>(ATTEMPTS);
+    private final Map<Attempt, Duration> tried = new HashMap<>();
+
+    private record Attempt(boolean wide, Style style, int slices) {
+    }
+
+    /** Prepares the search on a simplified goal. */
+    public CountingSearch(Goal goal, Supersets supersets) {
+        this.goal = goal;
+        this.supersets = supersets;
+    }
+
+    /** Returns a search for each simplified case of a goal. */
+    public static List<CountingSearch> ofCases(Goal goal) {
+        Goal own = goal.keeping(fact -> !isLibraryTheorem(fact));
+        Supersets supersets = Supersets.of(own);
+        return own.byActions().stream().map(each -> new CountingSearch(each.goal(), supersets.within(each))).toList();
+    }
+
+    /** Returns whether a fact is a theorem about all finite sets, such as {@code FS_Union}. It has instances without end. */
+    public static boolean isLibraryTheorem(Term fact) {
+        return fact.is(Op.ALL) && fact.has(Counting::isCounting) && !fact.has(part -> part.is(Op.CALL)
+                && !(part.name().symbol() instanceof Definition definition && definition.source().builtIn()));
+    }
+
+    /** Returns whether a goal is about sizes or sums. */
+    public static boolean suits(Goal goal) {
+        return Census.counts(goal);
+    }
+
+    /** Returns whether its conclusion is about a particular sum, or the size of a set that may change. */
+    public static boolean isLikely(Goal goal) {
+        return goal.conclusion().has(part -> part.loose() == 0
+                && (Counting.isSum(part) || Counting.isCounting(part) && !Census.isConstant(part.arg(0))));
+    }
+
+    /** Makes only the first attempt, and returns whether the goal is proved. */
+    public boolean proveBriefly(Duration slice) {
+        return proves(ATTEMPTS.get(0), slice.multipliedBy(SLICES));
+    }
+
+    /** Makes each attempt that has not had so much time, and returns whether the goal is proved. */
+    public boolean prove(Duration slice) {
+        return ATTEMPTS.stream().anyMatch(each -> proves(each, slice.multipliedBy(each.slices())));
+    }
+
+    /** Returns whether the goal is not proved, and more time would not help. */
+    public boolean isExhausted() {
+        return open.isEmpty() && !goal.isProved();
+    }
+
+    private boolean proves(Attempt attempt, Duration time) {
+        if (!goal.isProved() && open.contains(attempt) && tried.getOrDefault(attempt, Duration.ZERO).compareTo(time) < 0) {
+            Deadline.checkNow();
+            if (prepared.computeIfAbsent(attempt.wide(), this::withLemmas).solve(attempt.style(), false, null, time)) {
+                open.remove(attempt);
+            }
+            Deadline.checkNow();
+            tried.put(attempt, time);
+        }
+        return goal.isProved();
+    }
+
+    private Goal withLemmas(boolean wide) {
+        Goal instantiated = new Witnesses(supersets, wide).added(goal);
+        Census census = new Census(instantiated, supersets.pairs());
+        Elements elements = new Elements(census, instantiated, wide);
+        return instantiated.using(lemmas -> {
+            new SumComparisons(census, elements::of, lemmas, wide).propose();
+            new Diagrams(census, elements::of, lemmas, wide).propose();
+        });
+    }
+}
