@@ -266,12 +266,12 @@ final class RandomFormulas {
         return all;
     }
 
-    /** A name for a value. */
     /** An operator may not prime its parameter if that takes the elements of a primed value. */
     private static Name unprimable(Name parameter) {
         return new Name(parameter.formula, parameter.type, true);
     }
 
+    /** A name for a value. */
     private Name fresh(Type type) {
         String name = "x" + names++;
         return new Name(() -> apply(new Operator.Bound(name)), type, false);
@@ -391,11 +391,7 @@ final class RandomFormulas {
                     Name x = defined(type(1));
                     return let(definition(name(x), of(x.type, d, known)), of(t, d, and(known, x)));
                 },
-                () -> {
-                    Name x = fresh(type(1));
-                    String operator = "Op" + names++;
-                    return let(definition(operator, of(t, d, and(known, x)), x), use(operator, of(x.type, d, known)));
-                },
+                () -> called(inside -> of(t, d, inside), d, known),
                 () -> {
                     Type from = type(0);
                     return function(of(fun(from, t), d, known), of(from, d, known));
@@ -415,15 +411,24 @@ final class RandomFormulas {
                 () -> steps ? prime(state(known, outside -> of(t, d, outside))) : of(t, d, known));
     }
 
+    /** Defines an operator and applies it. Either its body may prime the parameter, or its argument may have primes. */
+    private Formula called(Function<List<Name>, Formula> body, int depth, List<Name> known) {
+        Name x = fresh(type(1));
+        String operator = "Op" + names++;
+        boolean primesParameter = chance(0.5);
+        Formula argument = primesParameter ? state(known, outside -> of(x.type, depth, outside)) : of(x.type, depth, known);
+        return let(definition(operator, body.apply(and(known, primesParameter ? x : unprimable(x))), x), use(operator, argument));
+    }
+
     /** An operator that takes another one. */
     private Formula applied(Type t, int d, List<Name> known) {
-        Name x = fresh(type(0));
-        Name y = fresh(t);
+        Name x = unprimable(fresh(type(0)));
+        Name y = unprimable(fresh(t));
         String f = "F" + names++;
         String operator = "Op" + names++;
         Formula once = apply(new Operator.Bound(f), x.formula.get(), of(t, d, and(known, x)));
         Formula body = chance(0.5) ? once : apply(new Operator.Bound(f), of(x.type, d, and(known, x)), once);
-        Name z = fresh(x.type);
+        Name z = unprimable(fresh(x.type));
         return let(new Unit.OperatorDefinition(operator, List.of(new Parameter(f, 2), new Parameter(name(x), 0)), body, false, Origin.NONE),
                 use(operator, lambda(of(t, d, and(known, z, y)), z, y), of(x.type, d, known)));
     }
@@ -495,7 +500,8 @@ final class RandomFormulas {
                 () -> {
                     Name x = fresh(INT);
                     Name y = fresh(type(1));
-                    return use("FoldSeq", lambda(of(INT, d, and(known, x, y)), x, y), of(INT, d, known), of(seq(y.type), d, known));
+                    return use("FoldSeq", lambda(of(INT, d, and(known, unprimable(x), unprimable(y))), x, y), of(INT, d, known),
+                            of(seq(y.type), d, known));
                 },
                 () -> use("FoldSeq", operator("-"), of(INT, d, known), of(seq(INT), d, known)),
                 () -> function(use("Factorial"), chance(0.5) ? number(random.nextInt(14)) : of(INT, d, known)),
@@ -693,7 +699,7 @@ final class RandomFormulas {
                     Name x = fresh(e);
                     Name y = fresh(e);
                     return use("SortSeq", of(t, d, known), e.kind == Kind.INT ? lambda(use("<", x.formula.get(), y.formula.get()), x, y)
-                            : lambda(of(BOOL, 0, and(known, x, y)), x, y));
+                            : lambda(of(BOOL, 0, and(known, unprimable(x), unprimable(y))), x, y));
                 },
                 () -> {
                     Name x = fresh(INT);
@@ -837,11 +843,7 @@ final class RandomFormulas {
                     Name x = defined(type(1));
                     return let(definition(name(x), of(x.type, 1, known)), step(d, and(known, x), open));
                 },
-                () -> {
-                    Name x = fresh(type(1));
-                    String operator = "Op" + names++;
-                    return let(definition(operator, step(d, and(known, x), open), x), use(operator, of(x.type, 1, known)));
-                },
+                () -> called(inside -> step(d, inside, open), 1, known),
                 () -> apply(Builtin.AND, of(BOOL, 1, known), step(d, known, open)),
                 () -> apply(chance(0.7) ? Builtin.BOX_ACTION : Builtin.ANGLE_ACTION, step(d, known, open), tuple(open)));
     }
