@@ -448,13 +448,23 @@ public final class Prover {
      * @param why receives, line by line, why the result is not proved
      */
     public Suggestion suggest(Path module, List<Path> library, Consumer<String> why) {
+        return suggest(module, library, why, conjecture -> { });
+    }
+
+    /**
+     * Infers conjuncts likewise, and says which of them may be false.
+     *
+     * @param conjectures receives the suggested conjuncts that have only held in sampled states: at most three, and none if the result is
+     *                    proved. The other suggested conjuncts are proved to be invariants
+     */
+    public Suggestion suggest(Path module, List<Path> library, Consumer<String> why, Consumer<String> conjectures) {
         try {
             FlatModule specification = checked(module, library, Map.of());
             findings(specification, module, library).forEach(warning -> why.accept(warning.toString()));
             if (!lemmas(specification, module, library, lemma -> lemma.story().forEach(why)).isProved()) {
                 return new Suggestion(List.of(), 0, 0, List.of(), Optional.empty());
             }
-            return new Suggesting(specification, module, library, limit, why).suggest(invariant, without);
+            return new Suggesting(specification, module, library, limit, why, conjectures).suggest(invariant, without);
         } catch (UntranslatableException e) {
             throw untranslatable(module, e);
         }

@@ -1,17 +1,15 @@
 package dev.synod.prove;
 
-import dev.synod.engine.State;
-import dev.synod.engine.model.PlainValues;
-import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.Value;
 import dev.synod.files.OutputFile;
 import dev.synod.files.TemporaryFiles;
+import dev.synod.prove.counterexamples.Candidate;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.inference.Inference;
 import dev.synod.prove.inference.Lemma;
+import dev.synod.prove.inference.ReachableStates;
 import dev.synod.prove.instance.FalseInvariant;
-import dev.synod.prove.instance.FiniteInstance;
 import dev.synod.prove.instance.Instances;
 import dev.synod.prove.instance.Kinds;
 import dev.synod.prove.instance.SafetyClaim;
@@ -27,9 +25,7 @@ import dev.synod.prove.solver.Z3Library;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
-import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolvedSpec;
-import dev.synod.spec.resolved.Symbol;
 import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.SharedModules;
@@ -41,17 +37,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -65,6 +59,11 @@ final class Suggesting {
     private static final int SEARCH = 9;
     private static final int MINIMISATION = 10;
     private static final int WHOLE = 11;
+    /** After so many lemmas that are neither proved nor refuted, the cause is taken to be in the specification. */
+    private static final int MOST_UNPROVABLE = 5;
+    private static final int CONJECTURES = 3;
+    /** The least time for sampling, so that a short limit is not mistaken for a specification without instances. */
+    private static final Duration SAMPLING = Duration.ofSeconds(2);
 
     /** What is wanted of the prover if it fails, and its time for one formula. */
     private enum Effort {
@@ -82,6 +81,7 @@ final class Suggesting {
     private final List<Path> folders = new ArrayList<>();
     private final Duration limit;
     private final Consumer<String> why;
+    private final Consumer<String> conjectures;
     private final Budget budget = new Budget();
     private String lastFailed = "";
     /** What the sorted encoding cannot translate. If there is something, the kernel tries the invariants. */
@@ -89,9 +89,13 @@ final class Suggesting {
     private List<String> given = List.of();
     private List<String> properties = List.of();
     private List<ProofModule.Theorem> others = List.of();
-    private Optional<Counterexample> open = Optional.empty();
+    /** Whether there is a counterexample that no candidate excludes. */
+    private boolean stuck;
+    private int unprovable;
 
-    Suggesting(FlatModule specification, Path module, List<Path> library, Duration limit, Consumer<String> why) {
+    Suggesting(FlatModule specification, Path module, List<Path> library, Duration limit, Consumer<String> why,
+            Consumer<String> conjectures) {
+        this.conjectures = conjectures;
         this.why = why;
         this.specification = specification;
         this.module = module.toAbsolutePath().normalize();
@@ -138,69 +142,103 @@ final class Suggesting {
         write(file, Stream.concat(given.stream(), properties.stream()).toList());
         ResolvedSpec spec = FlatModule.read(file, folders, Map.of()).resolved();
         List<Expr> formulas = new ArrayList<>(Exprs.conjuncts(spec.definition(NAME).orElseThrow().body()));
-        List<Lemma> stated = IntStream.range(0, formulas.size()).<Lemma>mapToObj(i -> {
-            Expr formula = formulas.get(i);
-            return new Lemma.Stated(i < given.size() ? given.get(i) : properties.get(i - given.size()),
-                    sample -> BoolValue.TRUE.equals(sample.instance().estimate(formula, top -> top, sample.state())));
-        }).toList();
-        Optional<Expr> behaviour = SafetyClaim.of(spec).stream().map(SafetyClaim::behaviour).findFirst();
-        behaviour.ifPresent(formulas::add);
-        List<Sample> reached = behaviour.map(formula -> Inference.reachable(new Instances(spec, formula, admissible),
-                module,
-                folders, limit.dividedBy(2))).orElse(List.of());
+        List<String> texts = Stream.concat(given.stream(), properties.stream()).toList();
+        List<Lemma> stated = IntStream.range(0, texts.size()).mapToObj(i -> Lemma.Stated.of(texts.get(i), formulas.get(i), spec)).toList();
+        Expr behaviour = SafetyClaim.of(spec).stream().map(SafetyClaim::behaviour).findFirst().orElseThrow(this::noInstance);
+        formulas.add(behaviour);
+        Supplier<Instances> instances = () -> new Instances(spec, behaviour, admissible);
+        ReachableStates reachable = new ReachableStates(spec, behaviour);
+        reachable.sample(instances.get(), module, folders, 1, Collections.max(List.of(limit.multipliedBy(2), SAMPLING)));
+        List<Sample> reached = reachable.all();
         if (reached.isEmpty()) {
-            throw new UnusableInputException(module.toString(),
-                    "no values of the constants that satisfy the assumptions and allow a behaviour",
-                    "a small instance whose states can be enumerated",
-                            "put a TLC model beside it: X.cfg, or MCX.tla and MCX.cfg, for a module X");
+            throw noInstance();
         }
-        List<Expr> violated = formulas.subList(0, stated.size()).stream()
-                .filter(formula -> reached.stream().anyMatch(sample -> BoolValue.FALSE.equals(sample.value(formula)))).toList();
-        if (!violated.isEmpty()) {
-            List<String> path = new FalseInvariant(spec, violated)
-                    .search(new Instances(spec, behaviour.orElseThrow(), admissible), module, folders, limit);
-            (path.isEmpty() ? List.of(stated.get(formulas.indexOf(violated.get(0))).text() + " is false in a sampled state") : path)
-                    .forEach(why);
+        List<Expr> goals = formulas.subList(0, stated.size());
+        Optional<Expr> violated = Deadline.within(limit.dividedBy(2), () -> reached.stream()
+                .flatMap(sample -> goals.stream().filter(goal -> BoolValue.FALSE.equals(sample.value(goal)))).findFirst(), Optional.empty());
+        List<Lemma> circular = IntStream.range(given.size(), stated.size()).filter(i -> uses(goals.get(i), invariant)).mapToObj(stated::get)
+                .toList();
+        if (violated.isPresent()) {
+            List<String> path = new FalseInvariant(spec, List.of(violated.get())).search(instances.get(), module, folders, limit);
+            (path.isEmpty() ? List.of(texts.get(goals.indexOf(violated.get())) + " is false in a sampled state") : path).forEach(why);
+            return new Suggestion(List.of(), 0, 0, given, counterexample(file, texts.stream().distinct().toList()), false, unchecked());
         }
-        List<Definition> helpers = spec.names().values().stream().filter(Definition.class::isInstance).map(Definition.class::cast)
-                .filter(each -> each.arity() > 0 && each.level() == Level.STATE && !uses(each.body(), invariant)).toList();
-        Inference inference = budget.until(limit.multipliedBy(SEARCH), () -> new Inference(formulas, helpers, reached,
-                stated.subList(0, given.size()), stated.subList(given.size(), stated.size()), limit.multipliedBy(2)), null);
+        Inference inference = budget.until(limit.multipliedBy(SEARCH), () -> {
+            Inference prepared = new Inference(formulas, formula -> !uses(formula, invariant), reachable, stated.subList(0, given.size()),
+                    stated.subList(given.size(), stated.size()), limit.dividedBy(2));
+            prepared.findSums(instances.get());
+            return prepared;
+        }, null);
         if (inference == null) {
-            why.accept("The time ran out while the candidates were evaluated" + (violated.isEmpty() ? ". Raise --time-limit" : ""));
+            why.accept("The time ran out while the candidates were evaluated. Raise --time-limit");
             return new Suggestion(List.of(), 0, 0, given, Optional.empty());
         }
-        if (obstacle.isPresent() && !hasTypes()) {
-            // The engine's counterexamples are well typed, so none of them would ask for a type.
+        circular.forEach(inference::reject);
+        if (!hasTypes()) {
             inference.chooseTypes();
         }
-        inference.findSums(new Instances(spec, behaviour.orElseThrow(), admissible));
-        IntStream.range(given.size(), stated.size()).filter(i -> uses(formulas.get(i), invariant)).mapToObj(stated::get)
-                .forEach(inference::reject);
-        Optional<String> failure = budget.until(limit.multipliedBy(SEARCH), () -> converge(inference, spec, file),
+        Optional<String> failure = budget.until(limit.multipliedBy(SEARCH), () -> converge(inference, file),
                 Optional.of("The time ran out before the invariant was proved. Add the conjuncts that you know, or raise --time-limit"));
-        failure.filter(reason -> violated.isEmpty()).ifPresent(why);
-        boolean proved = failure.isEmpty() && violated.isEmpty();
-        if (proved) {
-            budget.until(Collections.min(List.of(limit.multipliedBy(MINIMISATION), budget.spent().plus(limit.multipliedBy(2)))), () -> {
+        failure.ifPresent(why);
+        if (failure.isEmpty()) {
+            budget.until(afterAtMost(1, MINIMISATION), () -> {
                 inference.minimise(() -> failed(file, conjuncts(inference), Effort.GLANCE).isEmpty());
                 return true;
             }, false);
-        } else {
-            rejectUnparsable(inference, file);
+            if (obstacle.isPresent() || isConfirmed(file, conjuncts(inference))) {
+                return suggestion(inference, conjuncts(inference), Optional.empty(), true);
+            }
         }
-        List<String> all = conjuncts(inference);
-        proved = proved && (obstacle.isPresent() || isConfirmed(file, all));
-        return new Suggestion(all.stream().filter(text -> !given.contains(text)).toList(),
-                (int) Math.min(Integer.MAX_VALUE, inference.tried()),
-                inference.survivors(), all, proved ? Optional.empty() : open, proved,
-                others.stream().map(ProofModule.Theorem::name).toList());
+        return partial(inference, file, reachable, instances.get());
     }
 
-    private List<String> conjuncts(Inference inference) {
-        return Stream.of(inference.chosenTypes().stream().map(Lemma::text), given.stream(),
-                inference.chosenLemmas().stream().map(Lemma::text))
-                .flatMap(texts -> texts).toList();
+    private UnusableInputException noInstance() {
+        return new UnusableInputException(module.toString(), "no values of the constants that satisfy the assumptions and allow a behaviour",
+                "a small instance whose states can be enumerated", "put a TLC model beside it: X.cfg, or MCX.tla and MCX.cfg, for a module X");
+    }
+
+    private List<String> unchecked() {
+        return others.stream().map(ProofModule.Theorem::name).toList();
+    }
+
+    private Suggestion suggestion(Inference inference, List<String> all, Optional<Counterexample> open, boolean proved) {
+        return new Suggestion(all.stream().filter(text -> !given.contains(text)).toList(),
+                (int) Math.min(Integer.MAX_VALUE, inference.tried()), inference.survivors(), all, open, proved, unchecked());
+    }
+
+    /** Returns the lemmas that the kernel proves inductive without the rest, and a few conjectures. */
+    private Suggestion partial(Inference inference, Path file, ReachableStates reachable, Instances instances) {
+        rejectUnparsable(inference, file);
+        List<String> inductive = budget.until(afterAtMost(2, WHOLE), () -> new InductivePart(conjuncts -> induction(file, conjuncts), NAME,
+                reachable.all(), file.resolveSibling("proofs"), limit.dividedBy(MINIMISATION))
+                .of(inference.inductivePart().stream().map(Lemma::text).toList(), given, budget), List.of());
+        List<String> guesses = new ArrayList<>();
+        budget.until(afterAtMost(1, WHOLE + 1), () -> {
+            reachable.sample(instances, module, folders, 1, limit.dividedBy(4));
+            inference.byPromise().stream().filter(lemma -> !inductive.contains(lemma.text())).filter(inference::survives)
+                    .limit(CONJECTURES).forEach(lemma -> guesses.add(lemma.text()));
+            return true;
+        }, false);
+        guesses.forEach(conjectures);
+        List<String> all = conjuncts(inference).stream()
+                .filter(text -> given.contains(text) || inductive.contains(text) || guesses.contains(text)).toList();
+        List<String> certain = Stream.concat(all.stream().filter(text -> !guesses.contains(text)), properties.stream()).distinct().toList();
+        Optional<Counterexample> open = stuck ? counterexample(file, certain) : Optional.empty();
+        return suggestion(inference, all, open, false);
+    }
+
+    /** Returns when a phase ends that has a length and a latest end, both in limits for one formula. */
+    private Duration afterAtMost(int length, int end) {
+        return Collections.min(List.of(limit.multipliedBy(end), budget.spent().plus(limit.multipliedBy(length))));
+    }
+
+    private Optional<Counterexample> counterexample(Path file, List<String> conjuncts) {
+        return budget.until(limit.multipliedBy(WHOLE + 1), () -> failed(file, conjuncts, Effort.EXPLANATION).filter(Judgement::isRefuted)
+                .flatMap(Judgement::against).map(step -> named(Counterexample.of(step), conjuncts)), Optional.empty());
+    }
+
+    private static List<String> conjuncts(Inference inference) {
+        return inference.conjuncts().stream().map(Lemma::text).toList();
     }
 
     /** A formula that uses the invariant cannot be a part of its definition. */
@@ -211,7 +249,7 @@ final class Suggesting {
     }
 
     private static Stream<Lemma> chosen(Inference inference) {
-        return Stream.concat(inference.chosenTypes().stream(), inference.chosenLemmas().stream());
+        return inference.conjuncts().stream().filter(inference::isInferred);
     }
 
     /** Rejects the lemmas that need a name which the module does not have, such as an operator of a LOCAL INSTANCE. */
@@ -227,43 +265,32 @@ final class Suggesting {
     }
 
     /** Alternates between inference and proof. Returns why it has failed; empty if the invariant is proved. */
-    private Optional<String> converge(Inference inference, ResolvedSpec spec, Path file) {
+    private Optional<String> converge(Inference inference, Path file) {
         while (true) {
             budget.check();
-            budget.run(inference::strengthen);
+            budget.run(() -> stuck = !inference.strengthen());
             rejectUnparsable(inference, file);
             List<String> texts = conjuncts(inference);
-            Optional<Judgement> failed = failed(file, texts, Effort.COUNTEREXAMPLE)
-                    .flatMap(first -> first.isRefuted() || obstacle.isPresent() ? Optional.of(first)
-                            : failed(file, texts, Effort.PROOF));
-            if (failed.isEmpty()) {
+            Optional<Judgement> first = failed(file, texts, Effort.COUNTEREXAMPLE)
+                    .flatMap(one -> one.isRefuted() || obstacle.isPresent() || stuck ? Optional.of(one) : failed(file, texts, Effort.PROOF));
+            if (first.isEmpty()) {
+                stuck = false;
                 return Optional.empty();
             }
-            Optional<Counterexample> found = failed.get().against().filter(step -> failed.get().isRefuted()).map(Counterexample::of);
-            Optional<Lemma> culprit = chosen(inference).filter(lemma -> !properties.contains(lemma.text()))
-                    .filter(lemma -> name(texts, texts.indexOf(lemma.text())).equals(failed.get().goal())).findFirst();
-            boolean changed = found.isPresent()
-                    ? inference.exclude(failure(found.get(), spec), unread(failed.get().goal(), spec)) || inference.widen()
-                    : adapt(inference, failed.get(), culprit);
-            if (!changed && failed.get().isUndecided() && obstacle.isEmpty()
-                    && Deadline.unlimited(() -> confirmation(file, texts).succeeds())) {
+            Judgement failed = first.get();
+            String goal = named(failed.goal(), texts);
+            Optional<Candidate> found = failed.against().filter(step -> failed.isRefuted());
+            if (found.isPresent() && !inference.record(goal, found.get()) || stuck) {
+                stuck = true;
+                return inference.violation()
+                        .or(() -> Optional.of("The proof needs a conjunct that is not among the candidates. Add one, and run --suggest again"));
+            } else if (failed.isUndecided() && obstacle.isEmpty() && Deadline.unlimited(() -> confirmation(file, texts).succeeds())) {
                 return Optional.empty();
-            } else if (!changed) {
-                open = found.map(step -> failed(file, texts, Effort.EXPLANATION).flatMap(Judgement::against).map(Counterexample::of)
-                        .orElse(step)).map(step -> named(step, texts));
-                return Optional.of(open.isPresent() ? "The proof needs a conjunct that is not among the candidates. Add one that excludes "
-                        + "the counterexample, and run --suggest again"
-                        : "This is neither proved nor refuted: " + named(failed.get().name(), texts) + ". "
-                                + named(failed.get().reason(), texts));
+            } else if (found.isEmpty() && !adapt(inference, failed, chosen(inference).filter(one -> one.text().equals(goal)).findFirst())) {
+                return Optional.of("This is neither proved nor refuted: " + named(failed.name(), texts) + ". "
+                        + named(failed.reason(), texts));
             }
         }
-    }
-
-    /** Returns the variables that a conjunct does not read; none if it has no name in the module. */
-    private static Set<String> unread(String conjunct, ResolvedSpec spec) {
-        return spec.definition(conjunct).map(definition -> Exprs.declared(definition.body())).stream()
-                .flatMap(read -> spec.variables().stream().filter(variable -> !read.contains(variable))).map(Symbol::name)
-                .collect(Collectors.toSet());
     }
 
     private static Counterexample named(Counterexample step, List<String> conjuncts) {
@@ -282,7 +309,8 @@ final class Suggesting {
         if (failed.status() == Judgement.Status.MAYBE_INFINITE && inference.chooseFiniteness()) {
             return true;
         }
-        return !hasTypes() && inference.chooseTypes() || culprit.filter(inference::reject).isPresent()
+        return !failed.isGivenUp() && inference.chooseTypes()
+                || culprit.filter(lemma -> unprovable++ < MOST_UNPROVABLE && inference.reject(lemma)).isPresent()
                 || !failed.isGivenUp() && inference.requireDefinedness();
     }
 
@@ -353,18 +381,5 @@ final class Suggesting {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static Inference.Failure failure(Counterexample step, ResolvedSpec spec) {
-        Atoms atoms = new Atoms(spec.words());
-        PlainValues plain = new PlainValues(atoms);
-        Map<String, Value> constants = new LinkedHashMap<>();
-        step.constants().forEach((name, value) -> constants.put(name, plain.of(value)));
-        spec.constants().forEach(constant -> constants.putIfAbsent(constant.name(), atoms.model(constant.name())));
-        FiniteInstance instance = new FiniteInstance(spec, constants, atoms);
-        Function<Map<String, dev.synod.trace.Value>, Sample> sample = values -> new Sample(instance,
-                new State(spec.variables().stream().map(variable -> plain.of(values.get(variable.name()))).toArray(Value[]::new)));
-        return new Inference.Failure(step.before().isEmpty() ? null : sample.apply(step.before()),
-                sample.apply(step.after().isEmpty() ? step.before() : step.after()));
     }
 }

@@ -51,7 +51,7 @@ class SuggestionTest {
         Suggestion found = suggest(election(ONCE, ""));
 
         assertThat(found.proved()).as(found.toString()).isTrue();
-        assertThat(found.conjuncts()).hasSizeLessThan(6).anyMatch(text -> text.contains("\\E Q \\in Quorum : \\A "));
+        assertThat(found.conjuncts()).hasSizeLessThan(6).anyMatch(text -> text.contains(" \\in Quorum : \\A "));
         String invariant = found.invariant().stream().collect(Collectors.joining("\n  /\\ ", "Invariant ==\n  /\\ ", ""));
         assertThat(new Prover().prove(election(ONCE, invariant), List.of(), each -> { }).verdict()).isEqualTo(ProofVerdict.PROVED);
     }
@@ -161,8 +161,48 @@ class SuggestionTest {
         assertThat(found.proved()).isFalse();
         assertThat(why).isNotEmpty();
         assertThat(SpecificationReader.parses(module("M",
-                "EXTENDS Chase\nInvariant ==\n  /\\ " + String.join("\n  /\\ ", found.invariant())),
+                "EXTENDS Chase\nInvariant == <<" + String.join(", ", found.invariant()) + ">>"),
                 List.of())).isTrue();
+    }
+
+    /** The variable d is false in all sampled states, and true later. */
+    @Test
+    @Tag("sweep")
+    void separatesWhatIsProvedFromConjectures() throws IOException {
+        List<String> conjectures = new ArrayList<>();
+        Suggestion found = new Prover().within(Duration.ofSeconds(3)).suggest(module("M", """
+                EXTENDS Naturals
+                VARIABLES a, b, c, d, n
+                Init == a = FALSE /\\ b = FALSE /\\ c = FALSE /\\ d = FALSE /\\ n = 0
+                Next == a' = b /\\ b' = b /\\ c' = d /\\ d' = (n = 5000) /\\ n' = n + 1
+                TypeOK == a \\in BOOLEAN /\\ b \\in BOOLEAN /\\ c \\in BOOLEAN /\\ d \\in BOOLEAN /\\ n \\in Nat
+                Invariant == TypeOK /\\ ~a /\\ ~c
+                THEOREM Init /\\ [][Next]_<<a, b, c, d, n>> => [](~a /\\ ~c)
+                """), List.of(), line -> { }, conjectures::add);
+
+        assertThat(found.proved()).isFalse();
+        assertThat(found.conjuncts()).contains("~b");
+        assertThat(conjectures).containsExactly("~d");
+    }
+
+    @Test
+    @Tag("sweep")
+    void takesAMajorityFromAGuard() {
+        Suggestion found = new Prover().suggest(Path.of("src/test/resources/protocols/tuning/InboxElection.tla"), List.of());
+
+        assertThat(found.proved()).as("%s", found).isTrue();
+        assertThat(found.conjuncts()).hasSizeLessThan(12).anyMatch(text -> text.contains("IsMajority(votes["));
+    }
+
+    @Test
+    @Tag("sweep")
+    void stopsWhenTheTimeIsUp() {
+        List<String> why = new ArrayList<>();
+        Suggestion found = new Prover().within(Duration.ofMillis(1))
+                .suggest(Path.of("src/test/resources/protocols/tuning/Ballots.tla"), List.of(), why::add);
+
+        assertThat(found.proved()).isFalse();
+        assertThat(why).anyMatch(line -> line.contains("The time ran out"));
     }
 
     @Tag("sweep")

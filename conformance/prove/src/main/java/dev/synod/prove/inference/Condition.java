@@ -1,23 +1,24 @@
 package dev.synod.prove.inference;
 
+import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.Value;
-import java.util.Arrays;
+import dev.synod.prove.instance.Sample;
 import java.util.List;
 import java.util.function.BiPredicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * An atomic formula.
+ * An atomic formula, or the negation of one.
  *
  * @param negated the text of its negation
  */
 @NullMarked
 record Condition(Term term, String negated) {
-    /** Returns a formula without infix operators outside of brackets, or a quantified one. */
+    /** Returns a formula without infix operators outside of brackets. */
     static Condition of(Term term) {
         return new Condition(term, "~" + term.text());
     }
@@ -34,67 +35,84 @@ record Condition(Term term, String negated) {
         return infix(left, " <= ", " > ", right, (a, b) -> a instanceof IntValue x && b instanceof IntValue y && x.compare(y) <= 0);
     }
 
+    static Condition subset(Term left, Term right) {
+        String text = left.text() + " \\subseteq " + right.text();
+        return new Condition(Term.of(text, 1, List.of(left, right),
+                sets -> BoolValue.of(Sets.subset(SetValue.cast(sets[0]), SetValue.cast(sets[1])))), "~(" + text + ")");
+    }
+
     private static Condition infix(Term left, String operator, String negation, Term right, BiPredicate<Value, Value> test) {
-        return new Condition(Term.of(left.text() + operator + right.text(), 1, List.of(left, right),
-                values -> BoolValue.of(test.test(values[0], values[1]))), left.text() + negation + right.text());
+        return new Condition(Term.composed(left.text() + operator + right.text(), 1, List.of(left, right), (sample, bound) -> {
+            Value one = left.code().value(sample, bound);
+            Value other = right.code().value(sample, bound);
+            return one == null || other == null ? null : BoolValue.of(test.test(one, other));
+        }), left.text() + negation + right.text());
     }
 
+    /** Returns a conjunction, which costs as much as its dearest part. Each part need be defined only where the earlier ones are true. */
     static Condition and(List<Condition> parts) {
+        if (parts.size() == 1) {
+            return parts.get(0);
+        }
         List<Term> terms = parts.stream().map(Condition::term).toList();
-        String text = Term.joined(terms, " /\\ ");
-        Term all = Term.of(text, 0, terms, values -> BoolValue.of(Arrays.stream(values).allMatch(BoolValue.TRUE::equals)));
-        return new Condition(new Term(text, all.variables(), 1, all.code()), "~(" + text + ")");
+        Condition[] tests = parts.toArray(Condition[]::new);
+        Term all = Term.composed("(" + Term.joined(terms, " /\\ ") + ")", 0, terms,
+                (sample, bound) -> BoolValue.of(allHold(tests, sample, bound)));
+        return of(all.dearer(terms.stream().mapToInt(Term::cost).max().orElseThrow() - all.cost()));
     }
 
-    /** Returns the conjunction with a formula that need be defined only where this one is true. */
-    Condition andThen(Condition next) {
-        Term second = next.term();
-        return of(new Term("(" + term.text() + " /\\ " + second.text() + ")", term.variables() | second.variables(),
-                Math.max(term.cost(), second.cost()), (sample, bound) -> {
-                    Value first = term.code().value(sample, bound);
-                    return BoolValue.TRUE.equals(first) ? second.code().value(sample, bound) : first;
-                }));
+    static boolean allHold(Condition[] conditions, Sample sample, Value[] bound) {
+        for (Condition condition : conditions) {
+            if (!condition.holds(sample, bound)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    boolean holds(Sample sample, Value[] bound) {
+        return term.value(sample, bound) instanceof BoolValue truth && truth.value();
     }
 
     Condition not() {
-        return new Condition(Term.of(negated, 0, List.of(term), values -> BoolValue.of(BoolValue.FALSE.equals(values[0]))), term.text());
+        return new Condition(Term.composed(negated, 0, List.of(term), (sample, bound) -> BoolValue.of(!holds(sample, bound))), text());
     }
 
-    /** Returns that this formula holds for some element of a set that is not a sort. It may be a premise. */
-    Condition forSome(Variable variable, Term set) {
-        Term some = quantified("\\E " + variable.name() + " \\in " + set.text() + " : ", variable, set, BoolValue.TRUE).term();
-        return of(new Term("(" + some.text() + ")", some.variables(), some.cost(), some.code()));
+    Condition dearer(int more) {
+        return new Condition(term.dearer(more), negated);
     }
 
-    /** Returns this formula with an existential quantifier. */
     Condition exists(Variable variable) {
-        String guard = variable.guard().map(text -> text + " /\\ ").collect(Collectors.joining());
-        return quantified("\\E " + Variable.bounds(List.of(variable)) + " : " + guard, variable, variable.sort().set(), BoolValue.TRUE);
+        return quantified("\\E ", variable, true);
     }
 
-    /** Returns this formula with a universal quantifier over a set. */
-    Condition forAll(Variable variable, Term set) {
-        return quantified("\\A " + variable.name() + " \\in " + set.text() + " : ", variable, set, BoolValue.FALSE);
+    Condition forAll(Variable variable) {
+        return quantified("\\A ", variable, false);
     }
 
-    private Condition quantified(String prefix, Variable variable, Term set, Value decisive) {
+    private Condition quantified(String quantifier, Variable variable, boolean decisive) {
+        Term set = variable.sort().set();
         long free = term.variables() & ~(1L << variable.index()) | set.variables();
-        return of(new Term(prefix + term.text(), free, term.cost() + 1, (sample, bound) -> {
-            boolean found = set.elements(sample, bound).anyMatch(element -> {
-                bound[variable.index()] = element;
-                return decisive.equals(term.code().value(sample, bound));
-            });
-            return BoolValue.of(found == decisive.equals(BoolValue.TRUE));
+        String text = "(" + quantifier + Variable.bounds(List.of(variable)) + " : " + bare() + ")";
+        return of(new Term(text, free, term.reads() | set.reads(), term.cost() + set.cost() + 1, (sample, bound) -> {
+            ArraySet elements = set.elements(sample, bound);
+            for (int i = 0; i < elements.size(); i++) {
+                bound[variable.index()] = elements.get(i);
+                if (holds(sample, bound) == decisive) {
+                    return BoolValue.of(decisive);
+                }
+            }
+            return BoolValue.of(!decisive);
         }));
     }
 
-    /** Returns whether it starts with an existential quantifier. As a premise, a universal variable says that more simply. */
-    boolean isExistential() {
-        return term.text().startsWith("\\E");
+    String text() {
+        return term.text();
     }
 
-    /** Returns the text of this formula or its negation. */
-    String text(boolean positive) {
-        return positive ? term.text() : negated;
+    /** Returns the text without enclosing parentheses, for the end of a formula. */
+    String bare() {
+        boolean enclosed = text().startsWith("(") && negated.equals("~" + text());
+        return enclosed ? text().substring(1, text().length() - 1) : text();
     }
 }

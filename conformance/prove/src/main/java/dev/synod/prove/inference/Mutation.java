@@ -5,6 +5,7 @@ import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.prove.instance.FiniteInstance;
@@ -32,20 +33,16 @@ final class Mutation {
     private static final int LONGEST_WALK = 24;
     private static final int MOST_CHANGES = 3;
     private static final int LOCAL_ONE_IN = 3;
+    private static final int ALTERED_ONE_IN = 3;
     private static final int WHOLE_ONE_IN = 6;
 
     private final List<List<Sample>> reached;
     private final Random random;
-    /** The numbers to try besides those in reachable states. If there are none, only parts of reachable states are used. */
+    /** The numbers to try besides those in reachable states. */
     private final List<IntValue> numbers;
     private final Map<FiniteInstance, Map<Value, List<List<Value>>>> localStates = new HashMap<>();
 
-    /** Takes reachable states of some instances. */
-    Mutation(List<Sample> samples, Random random) {
-        this(samples, List.of(), random);
-    }
-
-    /** Prepares a walk that also changes numbers, to their neighbours or to given ones, and the lengths of sequences. */
+    /** Takes reachable states. The walk also changes numbers, to their neighbours or to given ones, and the lengths of sequences. */
     Mutation(List<Sample> samples, List<IntValue> numbers, Random random) {
         this.numbers = numbers;
         this.reached = List.copyOf(samples.stream()
@@ -53,27 +50,23 @@ final class Mutation {
         this.random = random;
     }
 
-    /** Returns a walk in the same instances, with more states to copy from. */
-    Mutation with(List<Sample> samples) {
-        Set<FiniteInstance> instances = reached.stream().map(some -> some.get(0).instance()).collect(Collectors.toSet());
-        return new Mutation(samples.stream().filter(sample -> instances.contains(sample.instance())).toList(), numbers, random);
+    /** Returns a mutation for single changes, which has no states of its own to visit. */
+    static Mutation ofSmallNumbers(Random random) {
+        return new Mutation(List.of(), List.of(IntValue.of(1), IntValue.of(2)), random);
     }
 
     /**
      * Visits distinct states that satisfy an invariant.
      *
-     * @param starts  states from which half of the walks start; they need not satisfy it
      * @param count   how many at most
      * @param visitor returns true to stop
      */
-    void visit(Predicate<Sample> invariant, List<Sample> starts, int count, Predicate<Sample> visitor) {
+    void visit(Predicate<Sample> invariant, int count, Predicate<Sample> visitor) {
         Set<Sample> seen = new HashSet<>();
         for (int attempts = 0; !reached.isEmpty() && attempts < count * ATTEMPTS_PER_STATE && seen.size() < count;) {
             Deadline.checkNow();
-            Sample start = starts.isEmpty() || random.nextBoolean() ? any(any(reached)) : any(starts);
-            List<Sample> donors = reached.stream().filter(some -> some.get(0).instance().equals(start.instance())).findFirst()
-                    .orElseGet(() -> any(reached));
-            Sample at = donors.get(0).instance().equals(start.instance()) ? start : any(donors);
+            List<Sample> donors = any(reached);
+            Sample at = any(donors);
             for (int steps = 1 + random.nextInt(LONGEST_WALK); steps > 0; steps--, attempts++) {
                 Sample next = changed(at, donors);
                 if (seen.contains(next) || invariant.test(next)) {
@@ -90,14 +83,18 @@ final class Mutation {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    private Sample changed(Sample sample, List<Sample> donors) {
+    /** Returns a state with a few changes. The donors are reachable states of its instance. */
+    Sample changed(Sample sample, List<Sample> donors) {
         Value[] values = sample.state().toArray();
         Map<Value, List<List<Value>>> locals = localStates.computeIfAbsent(sample.instance(), instance -> localStates(donors));
         if (!locals.isEmpty() && random.nextInt(LOCAL_ONE_IN) == 0) {
             Value process = any(List.copyOf(locals.keySet()));
             List<Value> local = any(Objects.requireNonNull(locals.get(process)));
+            boolean withMessages = random.nextBoolean();
             for (int i = 0; i < values.length; i++) {
-                if (keys(values[i]).contains(process) && keys(local.get(i)).contains(process)) {
+                if (withMessages && values[i] instanceof ArraySet set && local.get(i) instanceof ArraySet sent) {
+                    values[i] = Sets.union(set, sent).explicit();
+                } else if (keys(values[i]).contains(process) && keys(local.get(i)).contains(process)) {
                     values[i] = ((FunctionValue) values[i]).with(process, ((FunctionValue) local.get(i)).apply(process));
                 }
             }
@@ -138,9 +135,9 @@ final class Mutation {
     private Value changed(Value value, Value donor) {
         if (random.nextInt(WHOLE_ONE_IN) == 0) {
             return donor;
-        } else if (!numbers.isEmpty() && value instanceof IntValue number) {
+        } else if (value instanceof IntValue number) {
             return (random.nextBoolean() ? number : any(numbers)).plus(IntValue.of(random.nextInt(-1, 2)));
-        } else if (!numbers.isEmpty() && value instanceof TupleValue items && donor instanceof TupleValue other
+        } else if (value instanceof TupleValue items && donor instanceof TupleValue other
                 && !other.keys().isEmpty() && !items.keys().equals(other.keys()) && random.nextBoolean()) {
             return TupleValue.of(Stream.concat(Stream.of(items.values()), Stream.of(any(List.of(other.values())))).toList());
         } else if (value instanceof SetValue set && donor instanceof SetValue other && set.isEnumerable() && other.isEnumerable()) {
@@ -150,6 +147,9 @@ final class Mutation {
                 return value;
             }
             Value element = source.get(random.nextInt(source.size()));
+            if (!other.isEmpty() && random.nextInt(ALTERED_ONE_IN) == 0) {
+                return set.explicit().without(element).with(changed(element, any(List.of(other.explicit().toArray()))));
+            }
             return adding ? set.explicit().with(element) : source.without(element);
         } else if (value instanceof FunctionValue function && donor instanceof FunctionValue other && function.domain().isEnumerable()
                 && !function.keys().isEmpty() && function.domain().equals(other.domain())) {

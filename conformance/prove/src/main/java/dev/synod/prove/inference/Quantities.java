@@ -4,12 +4,12 @@ import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.SetValue;
-import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,20 +30,29 @@ final class Quantities {
     final List<Term> counts = new ArrayList<>();
 
     private final ResolvedSpec spec;
-    private final Map<Sort, List<Variable>> universal;
-    private final Map<Sort, Variable> inner;
+    private final Map<Sort, List<Variable>> universal = new LinkedHashMap<>();
+    private final Map<Sort, Variable> inner = new LinkedHashMap<>();
 
-    Quantities(ResolvedSpec spec, Map<Term, Shape> state, Map<Sort, List<Variable>> universal, Map<Sort, Variable> inner) {
-        this.spec = spec;
-        this.universal = universal;
-        this.inner = inner;
+    Quantities(Signature signature) {
+        spec = signature.spec;
+        int slot = 0;
+        for (Sort sort : signature.sorts.keySet()) {
+            String stem = signature.stem(sort);
+            inner.put(sort, new Variable(slot++, stem, sort));
+            universal.put(sort, List.of(new Variable(slot++, stem + 1, sort), new Variable(slot++, stem + 2, sort)));
+        }
         List<Term> declared = spec.constants().stream().filter(constant -> constant.arity() == 0)
                 .map(constant -> Term.constant(constant.name(), Exprs.name(constant))).toList();
         constants.addAll(declared);
         declared.forEach(constant -> size(constant).ifPresent(constants::add));
         declared.forEach(constant -> length(constant).ifPresent(constants::add));
-        state.forEach(this::measure);
+        signature.state.forEach(variable -> measure(variable.term(), variable.shape()));
         counts.sort(Comparator.comparingInt(Term::cost));
+    }
+
+    /** Returns the variables that may be free in the numbers. */
+    List<Variable> variables() {
+        return universal.values().stream().flatMap(List::stream).toList();
     }
 
     private void measure(Term term, Shape shape) {
@@ -59,8 +68,6 @@ final class Quantities {
             Shape.Variant record = shape.variants.get(0);
             IntStream.range(0, record.names().size()).forEach(i -> measure(term.field(record.names().get(i)), record.fields().get(i)));
         } else {
-            IntStream.rangeClosed(1, shape.components.size())
-                    .forEach(i -> measure(at(term, Term.literal(IntValue.of(i))), shape.components.get(i - 1)));
             tests(term, shape).forEach(test -> counts.add(Term.of("(IF " + test.text() + " THEN 1 ELSE 0)", 1, List.of(test),
                     truth -> IntValue.of(BoolValue.TRUE.equals(truth[0]) ? 1 : 0))));
         }
@@ -70,19 +77,15 @@ final class Quantities {
         List<Value> keys = key.plain.stream().map(Shape.Seen::value).distinct().toList();
         boolean fixed = key.plain.size() == keys.size() * key.plain.stream().map(Shape.Seen::instance).distinct().count();
         if (fixed && keys.size() <= FEW && keys.stream().allMatch(each -> each instanceof IntValue || Atom.isString(each))) {
-            keys.forEach(each -> measure(at(function, Term.literal(each)), range));
+            keys.forEach(each -> measure(function.at(Term.literal(each)), range));
             return;
         }
         for (Sort sort : key.sorts) {
-            Objects.requireNonNull(universal.get(sort)).stream().limit(2).filter(variable -> !variable.isIn(function.variables()))
-                    .forEach(variable -> measure(at(function, variable.term()), range));
+            Objects.requireNonNull(universal.get(sort)).stream().filter(variable -> !variable.isIn(function.variables()))
+                    .forEach(variable -> measure(function.at(variable.term()), range));
             Variable each = Objects.requireNonNull(inner.get(sort));
-            tests(at(function, each.term()), range).forEach(test -> size(passing(each, test)).ifPresent(counts::add));
+            tests(function.at(each.term()), range).forEach(test -> size(passing(each, test)).ifPresent(counts::add));
         }
-    }
-
-    private static Term at(Term function, Term key) {
-        return function.at("[" + key.text() + "]", key);
     }
 
     private static List<Term> tests(Term term, Shape shape) {
@@ -94,7 +97,7 @@ final class Quantities {
 
     private static Term passing(Variable variable, Term test) {
         return new Term("{" + Variable.bounds(List.of(variable)) + " : " + test.text() + "}",
-                test.variables() & ~variable.term().variables(), 1, (sample, bound) -> variable.sort().set().elements(sample)
+                test.variables() & ~variable.term().variables(), test.reads(), 1, (sample, bound) -> variable.sort().set().elements(sample)
                         .filter(element -> {
                             bound[variable.index()] = element;
                             return BoolValue.TRUE.equals(test.code().value(sample, bound));
@@ -107,7 +110,6 @@ final class Quantities {
     }
 
     private Optional<Term> length(Term sequence) {
-        return spec.definition("Len").map(operator -> Term.of("Len(" + sequence.text() + ")", 0, List.of(sequence),
-                values -> values[0] instanceof TupleValue items ? IntValue.of(items.keys().size()) : null));
+        return spec.definition("Len").map(operator -> sequence.length());
     }
 }

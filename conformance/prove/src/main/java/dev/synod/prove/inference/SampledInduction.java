@@ -124,7 +124,7 @@ public final class SampledInduction {
         briefly(limit.dividedBy(SIZES.size()), () -> Walks.collect(instance, REACHED, random, own));
         reached.addAll(own);
         own.stream().filter(this::satisfies).forEach(this::test);
-        new Mutation(List.copyOf(own), numbers(), random).visit(this::satisfies, List.of(), VARIED, sample -> {
+        new Mutation(List.copyOf(own), numbers(), random).visit(this::satisfies, VARIED, sample -> {
             test(sample);
             return false;
         });

@@ -11,16 +11,19 @@ import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.prove.instance.Sample;
+import dev.synod.prove.logic.Deadline;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -40,7 +43,6 @@ final class Shape {
     final List<Sort> sorts = new ArrayList<>();
     /** The strings and named constants among the values, and the numbers if there are few. */
     final List<Term> literals = new ArrayList<>();
-    final List<Shape> components = new ArrayList<>();
     final List<Variant> variants = new ArrayList<>();
     boolean truth;
     boolean number;
@@ -51,23 +53,46 @@ final class Shape {
     @Nullable Shape element;
     @Nullable Shape key;
     @Nullable Shape range;
-    /** The items of a sequence, or the keys of a function whose domain varies, such as a bag. */
+    /** The items of a sequence, or the values of a function whose domain varies, such as a bag. */
     @Nullable Shape item;
     /** The elements, if only some of the values are sets. */
     @Nullable Shape optional;
+    /** The other values, if some are named constants. */
+    @Nullable Shape present;
     /** The distinct values that are neither named nor such sets. */
     final List<Seen> plain;
+    /** All distinct values. */
+    final Set<Seen> values;
+    /** The keys of a sequence, or of a function whose domain varies. */
+    @Nullable Shape position;
 
     /** A value, with a state of the instance in which it occurs. */
     record Seen(Sample instance, Value value) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Seen that && instance.instance().equals(that.instance.instance()) && value.equals(that.value);
+        }
+
+        @Override
+        public int hashCode() {
+            return instance.instance().hashCode() + value.hashCode();
+        }
     }
 
     /**
-     * The records with the same fields, and the same string in the field that tells kinds apart.
+     * The records or tuples with the same fields, and the same string in the field that tells kinds apart.
      *
      * @param tag that field; null if there is only one kind
      */
     record Variant(ArraySet names, List<Shape> fields, @Nullable Value tag) {
+        /** Returns that a record is of this kind; nothing if there is only one kind. */
+        List<Condition> test(Term record) {
+            return tag == null ? List.of() : List.of(Condition.equal(record.field(tag), fields.get(names.indexOf(tag)).literals.get(0)));
+        }
+
+        boolean isTuple() {
+            return !Atom.isString(names.get(0));
+        }
     }
 
     /**
@@ -76,13 +101,25 @@ final class Shape {
      * @param named the constants that are no sets, such as {@code None}
      */
     Shape(Collection<Seen> seen, List<Sort> known, List<Term> named) {
-        List<Seen> rest = new ArrayList<>(new LinkedHashSet<>(seen));
+        this(seen, known, named, false);
+    }
+
+    /** Messages, which are the elements of a collection, are told apart by their kind even if they all have the same fields. */
+    private Shape(Collection<Seen> seen, List<Sort> known, List<Term> named, boolean messages) {
+        Deadline.checkNow();
+        values = new LinkedHashSet<>(seen);
+        List<Seen> rest = new ArrayList<>(values);
         named.stream().filter(name -> rest.removeIf(each -> each.value().equals(name.code().value(each.instance(), new Value[0]))))
                 .forEach(literals::add);
         List<Seen> sets = rest.stream().filter(each -> each.value() instanceof SetValue set && set.isEnumerable()).toList();
         if (!sets.isEmpty() && (sets.size() < rest.size() || !literals.isEmpty())) {
             optional = new Shape(parts(sets, value -> elements(((SetValue) value).explicit())), known, named);
             rest.removeAll(Set.copyOf(sets));
+        }
+        if (rest.stream().anyMatch(each -> !Atom.isString(each.value()))) {
+            // A string among other values, such as "none", has the role of a named constant.
+            rest.stream().map(Seen::value).filter(Atom::isString).distinct().map(Term::literal).forEach(literals::add);
+            rest.removeIf(each -> Atom.isString(each.value()));
         }
         plain = rest;
         boolean mixed = !literals.isEmpty() || optional != null;
@@ -91,51 +128,69 @@ final class Shape {
         truth = !mixed && all(rest, BoolValue.class::isInstance);
         number = !mixed && all(rest, IntValue.class::isInstance);
         negative = number && distinct.stream().anyMatch(value -> ((IntValue) value).toBig().signum() < 0);
-        if (sorts.isEmpty() && (all(rest, Atom::isString) || number && distinct.size() <= FEW_NUMBERS)) {
+        boolean labels = all(rest, value -> Atom.isString(value) || mixed && value instanceof BoolValue);
+        if (labels || sorts.isEmpty() && number && distinct.size() <= FEW_NUMBERS) {
             distinct.stream().map(Term::literal).sorted(Comparator.comparing(Term::text)).forEach(literals::add);
             covered = true;
         }
         covered |= !seen.isEmpty() && rest.stream().allMatch(each -> sorts.stream().anyMatch(sort -> contains(sort, each)));
-        Function<Function<Value, Stream<Value>>, Shape> inner = parts -> new Shape(parts(rest, parts), known, named);
         if (!mixed && all(rest, value -> value instanceof SetValue set && set.isEnumerable())) {
-            element = inner.apply(value -> elements(((SetValue) value).explicit()));
+            element = new Shape(parts(rest, value -> elements(((SetValue) value).explicit())), known, named, true);
+        } else if (mixed && !labels && !rest.isEmpty() && optional == null) {
+            present = new Shape(rest, known, named, messages);
         } else if (!mixed && all(rest, value -> value instanceof FunctionValue function && function.domain().isEnumerable())) {
-            functions(rest, inner, known, named);
+            functions(rest, known, named, messages);
         }
     }
 
-    private void functions(List<Seen> seen, Function<Function<Value, Stream<Value>>, Shape> inner, List<Sort> known, List<Term> named) {
+    private void functions(List<Seen> seen, List<Sort> known, List<Term> named, boolean messages) {
         boolean onSort = known.stream().anyMatch(sort -> seen.stream()
                 .allMatch(each -> sort.set().elements(each.instance()).equals(function(each.value()).keys())));
-        long domains = seen.stream().map(each -> function(each.value()).keys()).distinct().count();
-        if (!onSort && all(seen, TupleValue.class::isInstance)) {
-            sequence = domains > 1;
-            item = sequence ? inner.apply(value -> Stream.of(function(value).values())) : null;
-            IntStream.range(0, sequence ? 0 : function(seen.get(0).value()).keys().size())
-                    .forEach(i -> components.add(inner.apply(value -> Stream.of(function(value).values()[i]))));
-        } else if (!onSort && all(seen, value -> ValueText.isRecord(function(value).keys()))) {
-            records(seen, domains > 1, known, named);
-        } else if (seen.stream().map(each -> List.of(each.instance(), function(each.value()).keys())).distinct().count()
-                == seen.stream().map(Seen::instance).distinct().count()) {
-            key = inner.apply(value -> elements(function(value).keys()));
-            range = inner.apply(value -> Stream.of(function(value).values()));
+        List<Seen> domains = parts(seen, value -> Stream.of(function(value).keys()));
+        boolean uniform = domains.stream().map(Seen::value).distinct().count() == 1;
+        boolean tuples = all(seen, TupleValue.class::isInstance);
+        boolean empty = domains.stream().anyMatch(domain -> domain.value().equals(ArraySet.EMPTY));
+        boolean fields = tuples ? uniform || messages : all(domains, names -> ValueText.isRecord((ArraySet) names));
+        if (!onSort && !empty && fields && records(seen, messages || !uniform, known, named)) {
+            return;
+        }
+        boolean fixed = onSort || !tuples && domains.size() == domains.stream().map(Seen::instance).distinct().count();
+        // A position in a sequence is no process, even if there are as many.
+        Shape keys = new Shape(parts(domains, names -> elements((ArraySet) names)), tuples && !fixed ? List.of() : known, named, !fixed);
+        Shape entries = new Shape(parts(seen, value -> Stream.of(function(value).values())), known, named, !fixed);
+        if (fixed) {
+            key = keys;
+            range = entries;
         } else {
-            item = inner.apply(value -> elements(function(value).keys()));
+            sequence = tuples;
+            position = keys;
+            item = entries;
         }
     }
 
-    private void records(List<Seen> seen, boolean several, List<Sort> known, List<Term> named) {
-        Value tag = !several ? null : elements(function(seen.get(0).value()).keys())
-                .filter(name -> all(seen, value -> Atom.isString(function(value).get(name)))).findFirst().orElse(null);
+    /** Finds the variants, and returns whether the values have any. */
+    private boolean records(List<Seen> seen, boolean tagged, List<Sort> known, List<Term> named) {
+        Set<Value> constants = named.stream().flatMap(name -> Stream.ofNullable(name.value(seen.get(0).instance())))
+                .collect(Collectors.toSet());
+        Predicate<@Nullable Value> isLabel = value -> Atom.isString(value) || constants.contains(value);
+        Value tag = !tagged ? null : elements(function(seen.get(0).value()).keys())
+                .filter(name -> all(seen, value -> isLabel.test(function(value).get(name))) && kinds(seen, name).size() > 1)
+                .max(Comparator.comparingInt(name -> kinds(seen, name).size())).orElse(null);
+        for (List<Seen> kind : kinds(seen, tag)) {
+            ArraySet names = function(kind.get(0).value()).keys();
+            variants.add(new Variant(names, elements(names)
+                    .map(name -> new Shape(parts(kind, value -> Stream.of(function(value).apply(name))), known, named)).toList(), tag));
+        }
+        return !variants.isEmpty();
+    }
+
+    /** Groups records by a field. Returns no group unless the records in each have the same fields. */
+    private static Collection<List<Seen>> kinds(List<Seen> seen, @Nullable Value tag) {
         Map<Object, List<Seen>> kinds = seen.stream().collect(Collectors.groupingBy(
                 each -> tag == null ? "" : function(each.value()).apply(tag), LinkedHashMap::new, Collectors.toList()));
-        for (List<Seen> kind : kinds.values()) {
-            ArraySet names = function(kind.get(0).value()).keys();
-            if (all(kind, value -> function(value).keys().equals(names))) {
-                variants.add(new Variant(names, elements(names)
-                        .map(name -> new Shape(parts(kind, value -> Stream.of(function(value).apply(name))), known, named)).toList(), tag));
-            }
-        }
+        boolean uniform = kinds.values().stream()
+                .allMatch(kind -> all(kind, value -> function(value).keys().equals(function(kind.get(0).value()).keys())));
+        return uniform ? kinds.values() : List.of();
     }
 
     /** Numbers belong to a sort only if they fill it: a counter that stays small is no process. */
@@ -143,9 +198,12 @@ final class Shape {
         if (all(seen, value -> value.kind() == Value.Kind.MODEL)) {
             return seen.stream().anyMatch(each -> contains(sort, each));
         }
-        return !seen.isEmpty() && seen.stream().allMatch(each -> contains(sort, each)) && seen.stream()
-                .collect(Collectors.groupingBy(Seen::instance, Collectors.counting())).entrySet().stream()
-                .allMatch(count -> 2 * count.getValue() > sort.set().elements(count.getKey()).size());
+        if (seen.isEmpty() || !seen.stream().allMatch(each -> contains(sort, each))) {
+            return false;
+        }
+        Map<Sample, Long> counts = seen.stream().collect(Collectors.groupingBy(Seen::instance, Collectors.counting()));
+        return Collections.max(counts.values()) >= FEW_NUMBERS
+                || counts.entrySet().stream().allMatch(count -> 2 * count.getValue() > sort.set().elements(count.getKey()).size());
     }
 
     private static boolean contains(Sort sort, Seen seen) {
@@ -157,7 +215,7 @@ final class Shape {
     }
 
     private static List<Seen> parts(List<Seen> seen, Function<Value, Stream<Value>> parts) {
-        return seen.stream().flatMap(each -> parts.apply(each.value()).map(part -> new Seen(each.instance(), part))).toList();
+        return seen.stream().flatMap(each -> parts.apply(each.value()).map(part -> new Seen(each.instance(), part))).distinct().toList();
     }
 
     private static FunctionValue function(Value value) {
@@ -173,10 +231,13 @@ final class Shape {
         Shape inSet = element;
         if (truth) {
             return Optional.of(new Term("BOOLEAN", 0, 0, (sample, bound) -> ArraySet.BOOLEAN));
+        } else if (present != null) {
+            Term listed = Term.of("{" + Term.joined(literals, ", ") + "}", 0, literals, ArraySet::of);
+            return present.type(spec).map(others -> union(List.of(others, listed)));
         } else if (covered) {
-            Stream<Term> listed = literals.isEmpty() ? Stream.of()
+            Stream<Term> listed = literals.isEmpty() || !sorts.isEmpty() && plain.size() == values.size() ? Stream.of()
                     : Stream.of(Term.of("{" + Term.joined(literals, ", ") + "}", 0, literals, ArraySet::of));
-            List<Term> sets = new ArrayList<>(Stream.concat(sorts.stream().map(Sort::set), listed).toList());
+            List<Term> sets = new ArrayList<>(Stream.concat(narrowest().stream().map(Sort::set), listed).toList());
             subsets(spec).ifPresent(sets::add);
             return optional != null && subsets(spec).isEmpty() ? Optional.empty() : Optional.of(union(sets));
         } else if (sequence && item != null) {
@@ -190,14 +251,32 @@ final class Shape {
         } else if (key != null && range != null) {
             return types(List.of(key, range), spec).map(sets -> Term.of("[" + Term.joined(sets, " -> ") + "]", 0, sets,
                     values -> Sets.functions((SetValue) values[0], (SetValue) values[1])));
-        } else if (components.size() > 1) {
-            ArraySet indices = Sets.interval(IntValue.of(1), IntValue.of(components.size())).explicit();
-            return types(components, spec).filter(sets -> sets.stream().noneMatch(set -> set.text().startsWith("SUBSET")))
-                    .map(sets -> product("(" + Term.joined(sets, " \\X ") + ")", indices, sets));
         }
-        List<Term> kinds = variants.stream().flatMap(variant -> types(variant.fields(), spec)
-                .map(sets -> product(Term.fields(variant.names(), " : ", sets), variant.names(), sets)).stream()).toList();
+        List<Term> kinds = variants.stream().flatMap(variant -> type(variant, spec).stream()).toList();
         return kinds.isEmpty() || kinds.size() < variants.size() ? Optional.empty() : Optional.of(union(kinds));
+    }
+
+    private static Optional<Term> type(Variant variant, ResolvedSpec spec) {
+        Optional<List<Term>> fields = types(variant.fields(), spec);
+        if (!variant.isTuple()) {
+            return fields.map(sets -> product(Term.fields(variant.names(), " : ", sets), variant.names(), sets));
+        }
+        return fields.filter(sets -> sets.size() > 1 && sets.stream().noneMatch(set -> set.text().startsWith("SUBSET")))
+                .map(sets -> product("(" + Term.joined(sets, " \\X ") + ")", variant.names(), sets));
+    }
+
+    /** Returns this type and those of all parts of its values. */
+    Stream<Shape> nested() {
+        Stream<Shape> parts = Stream.concat(Stream.of(element, range, item, position, present).filter(Objects::nonNull),
+                variants.stream().flatMap(variant -> variant.fields().stream()));
+        return Stream.concat(Stream.of(this), parts.flatMap(Shape::nested));
+    }
+
+    /** Returns the smallest sort that has all values, or else all sorts. */
+    List<Sort> narrowest() {
+        return sorts.stream().filter(sort -> plain.stream().allMatch(each -> contains(sort, each)))
+                .min(Comparator.comparingInt(sort -> plain.stream().mapToInt(each -> sort.set().elements(each.instance()).size()).sum()))
+                .map(List::of).orElse(sorts);
     }
 
     /** Returns the type of the values that are sets, if others are not. */

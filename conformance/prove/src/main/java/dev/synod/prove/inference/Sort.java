@@ -21,14 +21,9 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * What a quantified variable ranges over: a constant set, or the records of one kind in a variable.
- *
- * @param set   the elements; its text is that of the whole set
- * @param guard what follows the variable in the condition that selects the kind, as in {@code .type = "1a"}; empty if there is none
- */
+/** What a quantified variable ranges over: a constant set, a set in the state, or the domain of a sequence or bag. */
 @NullMarked
-record Sort(Term set, String guard) {
+record Sort(Term set) {
     private static final int LARGEST = 16;
 
     /** Returns the small constant sets over which some formulas quantify, or on which they define functions. */
@@ -52,7 +47,7 @@ record Sort(Term set, String guard) {
                     : "(" + spec.text(set.position()).replaceAll("\\s+", " ") + ")", set);
             if (isCounter(set) || instances.stream().allMatch(each -> each.instance().constant(set) instanceof SetValue value
                     && value.bound() <= LARGEST && value.allMatch(element -> !(element instanceof FunctionValue)))) {
-                distinct.putIfAbsent(instances.stream().map(term::elements).toList(), new Sort(term, ""));
+                distinct.putIfAbsent(instances.stream().map(term::elements).toList(), new Sort(term));
             }
         }
         return List.copyOf(distinct.values());

@@ -26,7 +26,7 @@ record Sum(List<Variable> variables, List<Term> terms, List<BigInteger> weights,
     /** Returns the values of some terms in a state, one row for each assignment. A row lacks the values that are no numbers. */
     static List<List<BigInteger>> rows(List<Variable> variables, List<Term> terms, Sample sample) {
         List<List<BigInteger>> rows = new ArrayList<>();
-        Value[] bound = new Value[Vocabulary.SLOTS];
+        Value[] bound = new Value[Term.SLOTS];
         assign(variables, sample, bound, () -> rows.add(terms.stream().map(term -> term.code().value(sample, bound))
                 .filter(IntValue.class::isInstance).map(IntValue.class::cast).map(IntValue::toBig).toList()));
         return rows;
@@ -48,6 +48,16 @@ record Sum(List<Variable> variables, List<Term> terms, List<BigInteger> weights,
     public boolean holds(Sample sample) {
         return rows(variables, terms, sample).stream().mapToInt(row -> row.size() < terms.size() ? 1
                 : NullSpace.product(weights, row).signum()).allMatch(sign -> exact ? sign == 0 : sign <= 0);
+    }
+
+    @Override
+    public int cost() {
+        return exact ? 3 : 2 + terms.size();
+    }
+
+    @Override
+    public long reads() {
+        return terms.stream().mapToLong(Term::reads).reduce(0, (a, b) -> a | b);
     }
 
     @Override

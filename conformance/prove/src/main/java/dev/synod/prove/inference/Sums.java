@@ -45,7 +45,7 @@ final class Sums {
     }
 
     /** Passes on the lemmas, first those without quantifiers. The reachable states are in random order. */
-    static void find(Quantities quantities, List<Variable> variables, List<Sample> reached, Instances instances, Consumer<Sum> found) {
+    static void find(Quantities quantities, List<Sample> reached, Instances instances, Consumer<Sum> found) {
         if (quantities.numbers.isEmpty()) {
             return;
         }
@@ -56,11 +56,11 @@ final class Sums {
         }
         Set<List<Sort>> scopes = new HashSet<>();
         for (long free : quantities.numbers.stream().map(Term::variables).distinct().sorted().toList()) {
-            List<Variable> scope = variables.stream().filter(variable -> variable.isIn(free)).toList();
+            List<Variable> scope = quantities.variables().stream().filter(variable -> variable.isIn(free)).toList();
             if (scopes.add(scope.stream().map(Variable::sort).toList())) {
                 Sums sums = new Sums(quantities, scope, List.copyOf(samples));
                 Stream.concat(sums.equations(), sums.bounds()).filter(sums::isUseful)
-                        .filter(sum -> Stream.concat(samples.stream(), reached.stream()).allMatch(sum::holds)).forEach(found);
+                        .filter(sum -> samples.stream().allMatch(sum::holds)).forEach(found);
             }
         }
     }

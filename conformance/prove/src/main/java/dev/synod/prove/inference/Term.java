@@ -5,8 +5,10 @@ import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Sets;
+import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.prove.instance.Sample;
@@ -23,10 +25,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text      how it is written in TLA+
  * @param variables the indices of its free variables, as bits
+ * @param reads     the indices of the state variables that it reads, as bits
  * @param cost      how hard it is to read
  */
 @NullMarked
-record Term(String text, long variables, int cost, Code code) {
+record Term(String text, long variables, long reads, int cost, Code code) {
+    /** The number of bound values that evaluation needs room for. */
+    static final int SLOTS = 20;
+    private static final int LARGEST_SET = 10_000;
     private static final ArraySet SMALL_NUMBERS = Sets.interval(IntValue.of(0), IntValue.of(3)).explicit();
 
     /** Evaluates a term. */
@@ -34,6 +40,11 @@ record Term(String text, long variables, int cost, Code code) {
     interface Code {
         /** Returns the value, given those of the variables by index; null if it is undefined. */
         @Nullable Value value(Sample sample, Value[] bound);
+    }
+
+    /** Creates a term that reads no state variable. */
+    Term(String text, long variables, int cost, Code code) {
+        this(text, variables, 0, cost, code);
     }
 
     /** Returns a closed constant expression of the specification. */
@@ -49,11 +60,7 @@ record Term(String text, long variables, int cost, Code code) {
     /** Returns a term that is defined where its parts are, unless the function returns null. */
     static Term of(String text, int cost, List<Term> parts, Function<Value[], @Nullable Value> function) {
         Code[] codes = parts.stream().map(Term::code).toArray(Code[]::new);
-        long variables = parts.stream().mapToLong(Term::variables).reduce(0, (a, b) -> a | b);
-        // A term that repeats a variable is mostly a special case of a better one.
-        int repeated = parts.stream().noneMatch(part -> part.text().matches("\\w+")) ? 0
-                : parts.stream().mapToInt(part -> Long.bitCount(part.variables())).sum() - Long.bitCount(variables);
-        return new Term(text, variables, cost + 2 * repeated + parts.stream().mapToInt(Term::cost).sum(), (sample, bound) -> {
+        return composed(text, cost, parts, (sample, bound) -> {
             Value[] values = new Value[codes.length];
             for (int i = 0; i < codes.length; i++) {
                 Value value = codes[i].value(sample, bound);
@@ -70,14 +77,59 @@ record Term(String text, long variables, int cost, Code code) {
         });
     }
 
-    /** Returns the application of this function or record. */
-    Term at(String selector, Term key) {
-        return of(text + selector, 0, List.of(this, key), values -> values[0] instanceof FunctionValue f ? f.get(values[1]) : null);
+    /** Returns a term that has the variables and the costs of its parts. */
+    static Term composed(String text, int cost, List<Term> parts, Code code) {
+        long variables = 0;
+        long reads = 0;
+        int total = cost;
+        for (Term part : parts) {
+            variables |= part.variables;
+            reads |= part.reads;
+            total += part.cost;
+        }
+        return new Term(text, variables, reads, total, code);
     }
 
-    /** Returns a field of this record. */
+    /** Returns the application of this function. */
+    Term at(Term key) {
+        return composed(text + "[" + key.text + "]", 0, List.of(this, key), (sample, bound) -> {
+            Value argument = key.code.value(sample, bound);
+            return argument != null && code.value(sample, bound) instanceof FunctionValue function ? function.get(argument) : null;
+        });
+    }
+
+    /** Returns a field of this record, or a component of this tuple. */
     Term field(Value name) {
-        return at("." + Atom.string(name), literal(name));
+        String selector = Atom.isString(name) ? "." + Atom.string(name) : "[" + name + "]";
+        return new Term(text + selector, variables, reads, cost,
+                (sample, bound) -> code.value(sample, bound) instanceof FunctionValue record ? record.get(name) : null);
+    }
+
+    static Term tuple(List<Term> components) {
+        return of("<<" + joined(components, ", ") + ">>", 0, components, TupleValue::of);
+    }
+
+    Term domain() {
+        return of("DOMAIN " + text, 0, List.of(this), values -> values[0] instanceof FunctionValue function ? function.domain() : null);
+    }
+
+    Term length() {
+        return of("Len(" + text + ")", 0, List.of(this),
+                values -> values[0] instanceof TupleValue items ? IntValue.of(items.keys().size()) : null);
+    }
+
+    /** Returns the value; null if it is undefined. */
+    @Nullable Value value(Sample sample, Value[] bound) {
+        try {
+            return code.value(sample, bound);
+        } catch (EvalException | LimitException e) {
+            return null;
+        }
+    }
+
+    /** Returns the value of this closed term; null if it is undefined. */
+    @Nullable Value value(Sample sample) {
+        return value(sample, new Value[0]);
     }
 
     /** Returns the texts of some terms. */
@@ -93,7 +145,7 @@ record Term(String text, long variables, int cost, Code code) {
 
     /** Returns this term with a higher cost. */
     Term dearer(int more) {
-        return new Term(text, variables, cost + more, code);
+        return new Term(text, variables, reads, cost + more, code);
     }
 
     /** Returns the elements of this closed set. */
@@ -101,11 +153,11 @@ record Term(String text, long variables, int cost, Code code) {
         return elements(sample, new Value[0]);
     }
 
-    /** Returns the elements of this set: none if it is undefined, and the small numbers in it if it is infinite. */
+    /** Returns the elements of this set: none if it is undefined, and the small numbers in it if it is huge or infinite. */
     ArraySet elements(Sample sample, Value[] bound) {
         try {
             if (code.value(sample, bound) instanceof SetValue set) {
-                return set.isEnumerable() ? set.explicit() : SMALL_NUMBERS.filter(set::contains);
+                return set.isEnumerable() && set.bound() <= LARGEST_SET ? set.explicit() : SMALL_NUMBERS.filter(set::contains);
             }
         } catch (EvalException e) {
             // Its elements are not numbers.

@@ -1,165 +1,150 @@
 package dev.synod.prove.inference;
 
 import dev.synod.engine.value.ArraySet;
-import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.Value;
 import dev.synod.prove.instance.Sample;
 import dev.synod.prove.logic.Deadline;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The truth of conditions in some states under random values of the variables, one bit for each. Literal {@code 2i} is condition i, and
- * literal {@code 2i + 1} its negation. Where a condition is undefined, neither is true.
+ * The combinations of truth values that the atoms of a scope have in states which no lemma may exclude. A row has one bit for each atom.
+ * The table starts with a few random rows, and gets one more for each clause that it has wrongly allowed.
  */
 @NullMarked
 final class TruthTable {
-    private final long[][] literals;
-    private final int words;
-    private final List<Variable> variables;
-    private final Random random;
-    /** For a variable and a size of its sort, the rows in which it has each value. */
-    private final Map<List<Integer>, long[][]> rows = new HashMap<>();
+    private static final int FIRST_ROWS = 300;
+    private static final int FIRST_STATES = 1500;
+    private static final int ROWS_PER_STATE = 3;
+    private static final int MOST_ASSIGNMENTS = 256;
 
-    /** Evaluates conditions, with 64 times so many rows for each state. */
-    TruthTable(List<Condition> conditions, List<Variable> variables, List<Sample> samples, int words, Random random) {
-        this.words = words;
-        this.variables = variables;
-        this.random = random;
-        literals = new long[2 * conditions.size()][samples.size() * words];
-        List<int[]> free = conditions.stream().map(condition -> IntStream.range(0, variables.size())
-                .filter(i -> variables.get(i).isIn(condition.term().variables())).toArray()).toList();
-        for (int state = 0; state < samples.size(); state++) {
-            Deadline.checkNow();
-            if (state % Long.SIZE == 0) {
-                rows.clear();
-            }
-            Filler filler = new Filler(samples.get(state), state * words);
-            for (int i = 0; i < conditions.size(); i++) {
-                filler.fill(conditions.get(i).term(), 2 * i, free.get(i), 0);
-            }
-        }
-    }
+    final Scope scope;
+    final List<Condition> atoms = new ArrayList<>();
+    final List<long[]> rows = new ArrayList<>();
+    /** The number of atoms that may be premises; they come first. */
+    final int general;
+    private final Set<BitSet> distinct = new HashSet<>();
+    private final Condition[][] kinds;
+    private final int[] timesTrue;
+    /** For each term with labels, the atoms which say that it has one of them. */
+    private final Map<Typed, List<Integer>> labels = new LinkedHashMap<>();
 
-    private final class Filler {
-        private final Sample sample;
-        private final int offset;
-        private final ArraySet[] domains = new ArraySet[variables.size()];
-        private final long[][][] masks = new long[variables.size()][][];
-        private final long[][] selected = new long[variables.size() + 1][words];
-        private final Value[] bound = new Value[Vocabulary.SLOTS];
-
-        Filler(Sample sample, int offset) {
-            this.sample = sample;
-            this.offset = offset;
-            Arrays.fill(selected[0], -1L);
-            for (int i = 0; i < domains.length; i++) {
-                domains[i] = variables.get(i).sort().set().elements(sample);
-                masks[i] = rows.computeIfAbsent(List.of(i, domains[i].size()), key -> partition(key.get(1)));
-            }
-        }
-
-        private long[][] partition(int parts) {
-            long[][] all = new long[parts][words];
-            for (int row = 0; parts > 0 && row < words * Long.SIZE; row++) {
-                all[random.nextInt(parts)][row / Long.SIZE] |= 1L << row;
-            }
-            return all;
-        }
-
-        void fill(Term condition, int literal, int[] free, int depth) {
-            if (depth == free.length) {
-                if (condition.code().value(sample, bound) instanceof BoolValue truth) {
-                    long[] target = literals[truth.value() ? literal : literal + 1];
-                    for (int word = 0; word < words; word++) {
-                        target[offset + word] |= selected[depth][word];
-                    }
-                }
-                return;
-            }
-            int next = free[depth];
-            for (int value = 0; value < domains[next].size(); value++) {
-                long any = 0;
-                for (int word = 0; word < words; word++) {
-                    selected[depth + 1][word] = selected[depth][word] & masks[next][value][word];
-                    any |= selected[depth + 1][word];
-                }
-                if (any != 0) {
-                    bound[variables.get(next).index()] = domains[next].get(value);
-                    fill(condition, literal, free, depth + 1);
-                }
+    TruthTable(Scope scope, Vocabulary.Atoms vocabulary, List<Sample> reached, Random random) {
+        this.scope = scope;
+        atoms.addAll(vocabulary.general());
+        general = atoms.size();
+        atoms.addAll(vocabulary.conclusions());
+        kinds = scope.stages(List.of());
+        timesTrue = new int[atoms.size()];
+        List<String> texts = atoms.stream().map(Condition::text).toList();
+        vocabulary.labelled().forEach(term -> labels.put(term,
+                term.shape().literals.stream().map(label -> texts.indexOf(Condition.equal(term.term(), label).text())).toList()));
+        labels.values().removeIf(tests -> tests.contains(-1));
+        int added = 0;
+        for (int i = 0; i < FIRST_STATES && added < FIRST_ROWS; i++) {
+            Sample sample = reached.get(random.nextInt(reached.size()));
+            List<Value[]> all = assignments(sample);
+            for (int taken = 0; taken < Math.min(ROWS_PER_STATE, all.size()); taken++, added++) {
+                add(sample, all.get(random.nextInt(all.size())));
             }
         }
     }
 
-    /** Returns the first row in which three literals are true, not necessarily distinct ones; -1 if there is none. */
-    int row(int a, int b, int c) {
-        return row(literals[a], literals[b], literals[c], 0, literals[a].length);
+    /** Returns values for the variables in a state; all, unless there are very many. */
+    List<Value[]> assignments(Sample sample) {
+        Deadline.check();
+        List<Value[]> all = new ArrayList<>();
+        scope.anyMatch(sample, kinds, new Value[Term.SLOTS], bound -> all.add(bound.clone()) && all.size() == MOST_ASSIGNMENTS);
+        return all;
     }
 
-    /** Returns the first bit that three bit sets have in common within a range of words; -1 if there is none. */
-    static int row(long[] a, long[] b, long[] c, int from, int to) {
-        for (int word = from; word < to; word++) {
-            long all = a[word] & b[word] & c[word];
-            if (all != 0) {
-                return word * Long.SIZE + Long.numberOfTrailingZeros(all);
+    long[] row(Sample sample, Value[] bound) {
+        Deadline.check();
+        long[] row = new long[atoms.size() / Long.SIZE + 1];
+        for (int atom = 0; atom < atoms.size(); atom++) {
+            if (atoms.get(atom).holds(sample, bound)) {
+                set(row, atom);
             }
         }
-        return -1;
+        return row;
     }
 
-    boolean isTrue(int literal, int row) {
-        return (literals[literal][row / Long.SIZE] >> row & 1) != 0;
+    static boolean has(long[] bits, int index) {
+        return (bits[index / Long.SIZE] >> index & 1) != 0;
     }
 
-    /** Returns the states, of the first 64, in which some literals are true together, as bits. */
-    long states(int[] cube) {
-        long found = 0;
-        for (int word = 0; word < literals[cube[0]].length; word++) {
-            if (together(cube, word) != 0) {
-                found |= 1L << word / words;
-            }
+    static void set(long[] bits, int index) {
+        bits[index / Long.SIZE] |= 1L << index;
+    }
+
+    /** Adds a row, and returns whether it is new. */
+    boolean add(Sample sample, Value[] bound) {
+        long[] row = row(sample, bound);
+        BitSet bits = BitSet.valueOf(row);
+        if (!distinct.add(bits)) {
+            return false;
         }
-        return found;
+        bits.stream().forEach(atom -> timesTrue[atom]++);
+        return rows.add(row);
     }
 
-    private long together(int[] cube, int word) {
-        long common = -1L;
-        for (int i = 0; i < cube.length && common != 0; i++) {
-            common &= literals[cube[i]][word];
-        }
-        return common;
+    /** Returns the share of the rows in which an atom has a truth value. */
+    double frequency(int atom, boolean truth) {
+        double share = timesTrue[atom] / (rows.size() + 1.0);
+        return truth ? share : 1 - share;
     }
 
     /**
-     * Finds a row that satisfies a cube and a maximal set of some other literals, preferring the earlier ones.
-     *
-     * @return the others that are not true there; empty if no row satisfies the cube
+     * Returns the clause that some atoms never have the values that they have in a row. A test of a label is widened to all labels for
+     * which the table allows the same, so that one clause covers a region of a program.
      */
-    Optional<BitSet> nearestDifference(int[] cube, int[] others) {
-        int[] live = IntStream.range(0, literals[0].length).filter(word -> together(cube, word) != 0).toArray();
-        long[] masks = Arrays.stream(live).mapToLong(word -> together(cube, word)).toArray();
-        int count = live.length;
-        BitSet difference = new BitSet();
-        for (int literal : others) {
-            int kept = 0;
-            for (int i = 0; i < count; i++) {
-                long mask = masks[i] & literals[literal][live[i]];
-                if (mask != 0) {
-                    masks[kept] = mask;
-                    live[kept++] = live[i];
+    Clause clause(List<Integer> cube, long[] values) {
+        List<Integer> plain = cube.stream().sorted().filter(atom -> labels.values().stream().noneMatch(tests -> tests.contains(atom)))
+                .toList();
+        List<long[]> matching = rows.stream().filter(row -> agree(row, values, plain)).toList();
+        List<Integer> pending = new ArrayList<>(cube);
+        List<Condition> premises = new ArrayList<>();
+        List<Condition> conclusions = new ArrayList<>();
+        for (Map.Entry<Typed, List<Integer>> labelled : labels.entrySet()) {
+            List<Integer> tests = labelled.getValue();
+            if (pending.removeAll(tests)) {
+                List<long[]> others = matching.stream().filter(row -> agree(row, values, pending)).toList();
+                List<Integer> region = tests.stream().filter(test -> others.stream().noneMatch(row -> has(row, test))).toList();
+                matching = matching.stream().filter(row -> region.stream().anyMatch(test -> has(row, test))).toList();
+                boolean unknownLabel = tests.stream().noneMatch(test -> has(values, test));
+                if (region.size() == tests.size() - 1 || unknownLabel) {
+                    conclusions.add(among(labelled.getKey(), tests, test -> !region.contains(test)));
+                } else {
+                    premises.add(among(labelled.getKey(), tests, region::contains));
                 }
             }
-            difference.set(literal, kept == 0);
-            count = kept == 0 ? count : kept;
         }
-        return count == 0 ? Optional.empty() : Optional.of(difference);
+        plain.forEach(atom -> (has(values, atom) ? premises : conclusions).add(atoms.get(atom)));
+        return new Clause(scope, premises, conclusions);
+    }
+
+    private static boolean agree(long[] row, long[] other, List<Integer> atoms) {
+        for (int atom : atoms) {
+            if (has(row, atom) != has(other, atom)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static Condition among(Typed term, List<Integer> tests, Predicate<Integer> included) {
+        List<Term> some = IntStream.range(0, tests.size()).filter(i -> included.test(tests.get(i))).mapToObj(term.shape().literals::get)
+                .toList();
+        return some.size() == 1 ? Condition.equal(term.term(), some.get(0))
+                : Condition.in(term.term(), Term.of("{" + Term.joined(some, ", ") + "}", 0, some, ArraySet::of));
     }
 }

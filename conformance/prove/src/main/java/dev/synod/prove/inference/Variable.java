@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,11 +23,6 @@ record Variable(int index, String name, Sort sort) {
         return (variables >> index & 1) != 0;
     }
 
-    /** Returns the condition that selects the kind of record; none for other sorts. */
-    Stream<String> guard() {
-        return sort.guard().isEmpty() ? Stream.empty() : Stream.of(name + sort.guard());
-    }
-
     /** Returns the bounds of a quantifier, as in {@code n1, n2 \in Node, v1 \in Value}. */
     static String bounds(List<Variable> variables) {
         return variables.stream().collect(Collectors.groupingBy(variable -> variable.sort().set().text(), LinkedHashMap::new,
@@ -36,9 +30,12 @@ record Variable(int index, String name, Sort sort) {
                 .map(group -> group.getValue() + " \\in " + group.getKey()).collect(Collectors.joining(", "));
     }
 
-    /** Returns a text in which some variables have other names. */
-    static String renamed(String text, Map<String, String> names) {
-        return Pattern.compile("\"[^\"]*\"|\\.?\\w+").matcher(text)
-                .replaceAll(word -> Matcher.quoteReplacement(names.getOrDefault(word.group(), word.group())));
+    /** Returns a text in which some variables, or fields of them, are replaced. Strings and the names of fields stay. */
+    static String replaced(String text, Map<String, String> values) {
+        return Pattern.compile("\"[^\"]*\"|\\w+ \\|->|\\.\\w+|(\\w+)(\\.\\w+|\\[\\d+]|)").matcher(text).replaceAll(word -> {
+            String name = word.group(1);
+            String otherwise = name == null ? word.group() : values.getOrDefault(name, name) + word.group(2);
+            return Matcher.quoteReplacement(values.getOrDefault(word.group(), otherwise));
+        });
     }
 }

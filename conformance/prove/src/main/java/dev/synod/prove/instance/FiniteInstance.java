@@ -11,6 +11,7 @@ import dev.synod.engine.model.Behaviour;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.model.ModelLoader;
+import dev.synod.engine.model.Plan;
 import dev.synod.engine.model.Transition;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atoms;
@@ -265,6 +266,11 @@ public final class FiniteInstance {
                 throw e;
             }
         });
+    }
+
+    /** Returns the successors of a state by one action. */
+    public List<State> successors(State state, Plan action) {
+        return states(sink -> states.transitions(state, action).stream().map(Transition::to).anyMatch(sink::accept));
     }
 
     /** Returns the assertion that has failed when the successors of a state were computed. */
