@@ -10,6 +10,7 @@ import dev.synod.prove.ProofResult;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
 import dev.synod.prove.Suggestion;
+import dev.synod.prove.inference.Exclusion;
 import dev.synod.prove.instance.Walks;
 import dev.synod.prove.language.CheckedLeaf;
 import dev.synod.prove.language.CheckedProof;
@@ -17,6 +18,7 @@ import dev.synod.prove.language.CheckedTheorem;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.reports.Unconfirmed;
 import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
 import dev.synod.spec.finding.Finding;
 import dev.synod.trace.Value;
 import java.nio.file.Path;
@@ -95,11 +97,17 @@ final class ProofJson {
                 : word(leaf.standing());
     }
 
-    void add(Suggestion found, List<String> reasons) {
+    void add(Judgement obligation, Exclusion exclusion) {
+        module.withArray("exclusions").addObject().put("obligation", obligation.name()).put("neverReached", exclusion.part())
+                .put("conjecture", exclusion.clause());
+    }
+
+    void add(Suggestion found, List<String> reasons, List<String> conjectures) {
         unconfirmed = reasons.contains(Unconfirmed.WARNING);
         ObjectNode node = module.putObject("suggestion").put("proved", found.proved() && !unconfirmed).put("seed", Walks.SEED);
         found.invariant().forEach(node.putArray("invariant")::add);
         found.conjuncts().forEach(node.putArray("added")::add);
+        conjectures.forEach(node.putArray("conjectures")::add);
         found.unchecked().forEach(node.putArray("unchecked")::add);
         found.open().ifPresent(step -> node.set("counterexample", counterexample(step)));
         reasons.forEach(module.putArray("notes")::add);

@@ -9,6 +9,7 @@ import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
 import dev.synod.prove.Suggestion;
+import dev.synod.prove.inference.ExclusionSearch;
 import dev.synod.prove.instance.Walks;
 import dev.synod.prove.language.Outlines;
 import dev.synod.prove.language.ProofChecker;
@@ -237,7 +238,11 @@ final class ProveCommand implements Callable<Integer> {
             out.println("  " + prover.export(module, library, export) + " SMT-LIB scripts written to " + export);
         }
         Set<String> reasons = new HashSet<>();
-        InductionResult result = Obligations.prove(prover, module, library, each -> tell(each, reasons, out));
+        ExclusionSearch exclusions = new ExclusionSearch(module, library, invariant, without, timeLimit());
+        InductionResult result = Obligations.prove(prover, module, library, each -> {
+            tell(each, reasons, out);
+            exclude(each, exclusions, out);
+        });
         report.add(result);
         boolean unconfirmed = result.isUnconfirmed();
         Map<Boolean, List<Finding>> findings = result.findings().stream()
@@ -292,10 +297,22 @@ final class ProveCommand implements Callable<Integer> {
         }
     }
 
+    /** Prints the clause that excludes the counterexample of an obligation, if one is found. */
+    private void exclude(Judgement obligation, ExclusionSearch exclusions, PrintWriter out) {
+        exclusions.of(obligation).ifPresent(found -> {
+            report.add(obligation, found);
+            found.lines().forEach(line -> out.println("  " + line));
+            out.flush();
+        });
+    }
+
     private ProofVerdict refute(Prover prover, Path module, PrintWriter out) throws IOException {
         InductionResult result = Obligations.refute(prover, module, library);
+        for (Judgement each : result.obligations()) {
+            tell(each, new HashSet<>(), out);
+            exclude(each, new ExclusionSearch(module, library, invariant, without, timeLimit()), out);
+        }
         report.add(result);
-        result.obligations().forEach(each -> tell(each, new HashSet<>(), out));
         writeCounterexamples(module, result);
         result.findings().forEach(warning -> out.println("  " + warning));
         return verdict(result);
@@ -307,8 +324,9 @@ final class ProveCommand implements Callable<Integer> {
      */
     private ProofVerdict suggest(Prover prover, Path module, PrintWriter out) {
         List<String> reasons = new ArrayList<>();
-        Suggestion found = prover.suggest(module, library, reasons::add);
-        report.add(found, reasons);
+        List<String> conjectures = new ArrayList<>();
+        Suggestion found = prover.suggest(module, library, reasons::add, conjectures::add);
+        report.add(found, reasons, conjectures);
         out.println("  " + found.candidates() + " formulas were tried, and " + found.reached()
                 + " of them hold in the sampled reachable states (seed " + Walks.SEED + ")");
         if (report.isUnconfirmed() && found.conjuncts().isEmpty()) {
@@ -316,22 +334,33 @@ final class ProveCommand implements Callable<Integer> {
         } else if (found.conjuncts().isEmpty()) {
             out.println(found.proved() ? "  Nothing is missing: the invariant is inductive and implies the properties"
                     : "  No missing conjunct was found, and the invariant is not proved");
+        } else if (!found.proved()) {
+            out.println("  The invariant is not proved");
+            list("These conjuncts are proved to hold always, and can be added:",
+                    found.conjuncts().stream().filter(conjunct -> !conjectures.contains(conjunct)).toList(), out);
+            list("These are conjectures. They hold in the sampled states, but are not proved and may be false:", conjectures, out);
         } else {
             String accepted = report.isUnconfirmed() ? "seems" : "is proved";
-            out.println(found.proved() ? "  This invariant " + accepted + " to be inductive and to imply the properties:"
-                    : "  This invariant excludes more counterexamples, but is not proved, and may be false:");
+            out.println("  This invariant " + accepted + " to be inductive and to imply the properties:");
             out.println("    " + invariant + " ==");
             found.invariant().forEach(c -> out.print("      /\\ " + c.indent(9).stripLeading()));
         }
         reasons.forEach(line -> out.println("  " + line));
         found.unchecked().forEach(theorem -> out.println("  Not checked, because only the form Spec => []P is: " + theorem));
         found.open().ifPresent(step -> {
-            out.println("  No candidate excludes this counterexample:");
+            out.println("  This counterexample remains" + (conjectures.isEmpty() ? ":" : " without the conjectures:"));
             step.story().forEach(line -> out.println("    " + line));
         });
         out.flush();
         return found.open().isPresent() ? ProofVerdict.REFUTED
                 : found.proved() && found.unchecked().isEmpty() ? ProofVerdict.PROVED : ProofVerdict.UNKNOWN;
+    }
+
+    private static void list(String heading, List<String> conjuncts, PrintWriter out) {
+        if (!conjuncts.isEmpty()) {
+            out.println("  " + heading);
+            conjuncts.forEach(conjunct -> out.print("      /\\ " + conjunct.indent(9).stripLeading()));
+        }
     }
 
     /** Finds out which conjuncts the proof needs. Returns {@code UNKNOWN} if that is not known of each. */

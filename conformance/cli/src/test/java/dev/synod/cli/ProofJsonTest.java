@@ -42,6 +42,15 @@ class ProofJsonTest {
 
     @Tag("sweep")
     @Test
+    void aCounterexampleHasTheClauseThatExcludesIt() throws IOException {
+        JsonNode exclusion = prove(1, "Invariant == x # 1 THEOREM Spec => []Invariant", "--refute").at("/modules/0/exclusions/0");
+
+        assertThat(exclusion.get("neverReached").asText()).isEqualTo("0 > x");
+        assertThat(exclusion.get("conjecture").asText()).isEqualTo("0 <= x");
+    }
+
+    @Tag("sweep")
+    @Test
     void aProofSaysWhatItDidNotCheck() throws IOException {
         JsonNode module = prove(0, "Invariant == x \\in Nat /\\ \\E y : y = x THEOREM Spec => []Invariant", "--kernel-only")
                 .at("/modules/0");

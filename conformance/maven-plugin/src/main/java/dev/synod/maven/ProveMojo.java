@@ -4,6 +4,7 @@ import dev.synod.explore.ProofResults;
 import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
+import dev.synod.prove.inference.ExclusionSearch;
 import dev.synod.prove.language.CheckedLeaf;
 import dev.synod.prove.language.CheckedProof;
 import dev.synod.prove.language.CheckedTheorem;
@@ -21,8 +22,10 @@ import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.process.ModuleTools;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.inject.Inject;
 import org.apache.maven.plugin.descriptor.PluginDescriptor;
@@ -115,8 +118,11 @@ public final class ProveMojo extends AbstractModulesMojo {
         if (result.isProved()) {
             result.findings().forEach(warning -> getLog().warn(warning.toString()));
         }
+        ExclusionSearch exclusions = new ExclusionSearch(module, library(List.of(module)), "Invariant", Set.of(),
+                timeLimit().orElse(Duration.ZERO));
         return conclude(module, attempt, Obligations.released(result).verdict(), result.unconfirmed(), result.proved() + " obligations",
-                Stream.concat(result.obligations().stream().flatMap(o -> o.story().stream()), result.findingsAndNotes().stream()));
+                Stream.concat(result.obligations().stream().flatMap(o -> exclusions.story(o).stream()),
+                        result.findingsAndNotes().stream()));
     }
 
     /** Returns the parts of a proof that the kernel has not confirmed, as the end of a sentence. */

@@ -4,9 +4,8 @@ import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dev.synod.prove.reports.Addition;
+import dev.synod.prove.reports.Fix;
 import dev.synod.prove.reports.StepStatus.Obligation;
-import dev.synod.tlc.TlaSource;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,12 +68,12 @@ final class Commands implements AutoCloseable {
         return actions;
     }
 
-    private static CodeAction fix(Obligation failed, Addition.Edit edit, String uri, Lines lines) {
+    private static CodeAction fix(Obligation failed, Fix edit, String uri, Lines lines) {
         Range range = lines.range(edit.range().place());
         String text = edit.textFor(lines.text(range));
-        CodeAction action = new CodeAction("Change to " + TlaSource.withoutComments(text).replaceAll("\\s+", " "));
+        CodeAction action = new CodeAction(edit.title(lines.text(range)));
         action.setKind(CodeActionKind.QuickFix);
-        action.setIsPreferred(true);
+        action.setIsPreferred(edit.isVerified());
         action.setDiagnostics(Diagnostics.of(failed, lines).stream().toList());
         action.setEdit(new WorkspaceEdit(Map.of(uri, List.of(new TextEdit(range, text)))));
         return action;

@@ -304,6 +304,25 @@ class ServerTest {
 
     @Test
     @Tag("sweep")
+    void theClauseThatExcludesACounterexampleIsAQuickFix() throws Exception {
+        String text = """
+                ---- MODULE P ----
+                VARIABLES on, was
+                Lit == on = TRUE
+                Invariant == /\\ was \\in BOOLEAN
+                             /\\ Lit
+                Spec == on = TRUE /\\ was = TRUE /\\ [][on' = was /\\ was' = on]_<<on, was>>
+                THEOREM Spec => []Lit
+                ====""";
+        assertThat(statuses(text, "is not proved")).containsExactly("failed");
+        JsonNode actions = editor.ask("codeAction", proof, 6, 0);
+        assertThat(actions.findValuesAsText("title")).containsExactly("Add to the invariant (not proved): was");
+        String fixed = text.replace("/\\ was \\in BOOLEAN\n             /\\ Lit", actions.findValue("newText").asText());
+        assertThat(statuses(fixed, "is proved")).containsExactly("proved");
+    }
+
+    @Test
+    @Tag("sweep")
     void anAutomaticProofMarksItsTheorem() throws Exception {
         editor.type(module, COUNTER);
         String text = "---- MODULE P ----\nEXTENDS M\nInvariant == x \\in 0..3\nSpec == Init /\\ [][Next]_x\nTHEOREM Spec => []Small\n====";

@@ -3,8 +3,12 @@ package dev.synod.course.submission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
+import dev.synod.prove.inference.Exclusion;
+import dev.synod.prove.inference.ExclusionSearch;
+import dev.synod.prove.results.Judgement;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,6 +81,20 @@ class SubmittedProofsTest {
         assertThat(proved("Invariant == Sums")).isEmpty();
         assertThat(proved("Invariant == TRUE")).isEmpty();
         assertThat(proved("Invariant == FALSE")).isEmpty();
+    }
+
+    @Test
+    void feedbackDoesNotGiveAwayTheMissingConjunct() throws IOException {
+        Path module = module("Claims", "Invariant == x \\in Int /\\ Sums\nTHEOREM Spec => []Sums");
+        Judgement failure = Obligations.refute(new Prover(), module, List.of()).firstFailure().orElseThrow();
+        Exclusion offered = new ExclusionSearch(module, List.of(), "Invariant", Set.of(), Duration.ofMinutes(1)).of(failure).orElseThrow();
+        List<String> whole = SubmittedProofs.whole(new Prover(), module).obligations().stream()
+                .flatMap(one -> one.story().stream()).toList();
+        List<String> claims = SubmittedProofs.claims(AllowedModules.check(module, true), module, "Spec", List.of("Sums"),
+                Duration.ofSeconds(2)).story();
+
+        assertThat(List.of(whole, claims)).allSatisfy(story -> assertThat(String.join("\n", story)).contains("keeps Sums")
+                .doesNotContain(offered.clause(), offered.part(), "never reached"));
     }
 
     @Test

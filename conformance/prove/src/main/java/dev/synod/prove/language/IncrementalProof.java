@@ -3,9 +3,13 @@ package dev.synod.prove.language;
 import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
+import dev.synod.prove.inference.ExclusionSearch;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.obligations.Leaf;
+import dev.synod.prove.obligations.induction.ProofModule;
+import dev.synod.prove.reports.Fix;
 import dev.synod.prove.reports.LiveProof;
+import dev.synod.prove.reports.NewConjunct;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.reports.StepStatus;
 import dev.synod.prove.reports.StepStatus.Obligation;
@@ -16,6 +20,7 @@ import dev.synod.prove.search.Search;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.sany.ProofReader;
@@ -25,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -121,13 +127,24 @@ final class IncrementalProof implements LiveProof {
             failed = result.isProved() ? null : new FailedInduction(code, status, ProofSession.withoutPositions(lines));
         }
         listener.accept(() -> marked(theorems.isEmpty() ? List.of(Place.NONE) : theorems, status, lines));
+        // The failure is shown at once, and the clause that excludes it when it is found.
+        ExclusionSearch exclusions = new ExclusionSearch(module, List.of(), ProofModule.INVARIANT, Set.of(), limit);
+        result.firstFailure().flatMap(exclusions::of).ifPresent(found -> {
+            List<String> longer = Stream.concat(lines.stream(), found.lines().stream()).toList();
+            Optional<Fix> fix = spec.definition(ProofModule.INVARIANT).map(Definition::body)
+                    .filter(body -> body.position().module().equals(spec.name())).map(body -> new NewConjunct(body, found.clause()));
+            listener.accept(() -> marked(theorems.isEmpty() ? List.of(Place.NONE) : theorems, status, longer, fix));
+        });
         return Stream.of(result.findings(), Finding.each(FindingKind.CHECKER_NOTE, result.notes()),
                 List.of(summary(result.isProved(), result.isUnconfirmed(), result.rests()))).flatMap(List::stream).toList();
     }
 
     private static List<StepStatus> marked(List<Place> theorems, Status status, List<String> lines) {
-        return theorems.stream().map(at -> StepStatus.of(at, List.of(new Obligation(at, status, lines, Optional.empty())), List.of()))
-                .toList();
+        return marked(theorems, status, lines, Optional.empty());
+    }
+
+    private static List<StepStatus> marked(List<Place> theorems, Status status, List<String> lines, Optional<Fix> fix) {
+        return theorems.stream().map(at -> StepStatus.of(at, List.of(new Obligation(at, status, lines, fix)), List.of())).toList();
     }
 
     private static Finding summary(boolean proved, boolean unconfirmed, List<String> rests) {

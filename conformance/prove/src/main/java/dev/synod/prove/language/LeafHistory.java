@@ -63,7 +63,8 @@ final class LeafHistory {
 
     synchronized void add(Leaf leaf, Obligation result) {
         Entry entry = result.status() == Status.PROVED ? new Entry(Status.PROVED, List.of(), Optional.empty(), 0)
-                : new Entry(result.status(), ProofSession.withoutPositions(result.lines()), result.fix().map(Addition.Edit::addition),
+                : new Entry(result.status(), ProofSession.withoutPositions(result.lines()),
+                        result.fix().filter(Addition.Edit.class::isInstance).map(fix -> ((Addition.Edit) fix).addition()),
                         context(leaf));
         entries.remove(key(leaf));
         entries.put(key(leaf), entry);

@@ -14,10 +14,20 @@ public record Addition(List<String> facts, List<String> definitions) {
     private static final Pattern LEAF = Pattern.compile("(?s)(PROOF\\s+)?(?:OBVIOUS|BY\\b(?:\\s*ONLY\\b)?(.*?)(\\s*\\bDEFS?\\b.*)?)");
 
     /** Replaces the text from the first to the last character of a range. */
-    public record Edit(Position range, String text, Addition addition) {
-        /** Returns the replacement for the range as it is written. The parser may have read other operators and line breaks. */
+    public record Edit(Position range, String text, Addition addition) implements Fix {
+        @Override
         public String textFor(String written) {
             return addition.edit(range, written).orElse(this).text();
+        }
+
+        @Override
+        public String title(String written) {
+            return "Change to " + TlaSource.withoutComments(textFor(written)).replaceAll("\\s+", " ");
+        }
+
+        @Override
+        public boolean isVerified() {
+            return true;
         }
     }
 

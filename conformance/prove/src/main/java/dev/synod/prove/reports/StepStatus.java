@@ -21,8 +21,8 @@ public record StepStatus(Place place, Status status, List<Obligation> obligation
      */
     public enum Status { WRONG, OPEN, UNCHECKED, SEARCHING, PENDING, MISSING, OMITTED, CONDITIONAL, UNCONFIRMED, PROVED }
 
-    /** What a step has to show, with the counterexample or advice, and an edit with which it follows. */
-    public record Obligation(Place place, Status status, List<String> lines, Optional<Addition.Edit> fix) { }
+    /** What a step has to show, with the counterexample or advice, and an edit that helps. */
+    public record Obligation(Place place, Status status, List<String> lines, Optional<? extends Fix> fix) { }
 
     /** Returns a step with the worst status of its parts, of which it needs at least one. */
     public static StepStatus of(Place place, List<Obligation> obligations, List<StepStatus> steps) {
