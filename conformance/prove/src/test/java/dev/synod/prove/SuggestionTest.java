@@ -170,14 +170,15 @@ class SuggestionTest {
     @Tag("sweep")
     void separatesWhatIsProvedFromConjectures() throws IOException {
         List<String> conjectures = new ArrayList<>();
-        Suggestion found = new Prover().within(Duration.ofSeconds(3)).suggest(module("M", """
+        Suggestion found = new Prover().suggest(module("M", """
                 EXTENDS Naturals
                 VARIABLES a, b, c, d, n
                 Init == a = FALSE /\\ b = FALSE /\\ c = FALSE /\\ d = FALSE /\\ n = 0
-                Next == a' = b /\\ b' = b /\\ c' = d /\\ d' = (n = 5000) /\\ n' = n + 1
+                Next == a' = b /\\ b' = b /\\ c' = d /\\ d' = (n = 1000000) /\\ n' = n + 1
                 TypeOK == a \\in BOOLEAN /\\ b \\in BOOLEAN /\\ c \\in BOOLEAN /\\ d \\in BOOLEAN /\\ n \\in Nat
                 Invariant == TypeOK /\\ ~a /\\ ~c
-                THEOREM Init /\\ [][Next]_<<a, b, c, d, n>> => [](~a /\\ ~c)
+                Spec == Init /\\ [][Next]_<<a, b, c, d, n>>
+                THEOREM Spec => [](~a /\\ ~c)
                 """), List.of(), line -> { }, conjectures::add);
 
         assertThat(found.proved()).isFalse();

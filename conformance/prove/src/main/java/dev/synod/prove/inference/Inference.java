@@ -178,7 +178,7 @@ public final class Inference {
         if (!step.before().isEmpty()) {
             graph.record(new Failure(violated, reachable.adopt(step.constants(), step.before()), after));
         }
-        return graph.open().isPresent() || isInferred(violated) && reject(violated);
+        return graph.open().isPresent() || isInferred(violated) && !graph.abandoned.contains(violated) && reject(violated);
     }
 
     private void repair(Failure failure) {
