@@ -92,8 +92,8 @@ public final class StaticCheck {
             ModuleSource source = ModuleSource.of(module, library);
             ModelChecks checks = ModelLoader.check(source, LoadRequest.of(Tool.MODEL_CHECKING, Configuration.read(config)));
             ResolvedSpec spec = source.root().spec();
-            List<Finding> ofModules = TranslationAcceptance.applied(TranslationAcceptance.in(config.toString(), text),
-                    ModuleChecks.of(spec, module, library, checks.formulas().hasLiveness()));
+            List<Finding> ofModules = ModuleChecks.of(spec, module, library, checks.formulas().hasLiveness(),
+                    TranslationAcceptance.in(config.toString(), text));
             return Stream.concat(checks.findings().stream(), ofModules.stream()).distinct().toList();
         } catch (RefusedException | ResolutionException | UnusableInputException | EvalException e) {
             return errors(e, Finding.of(FindingKind.SEMANTIC_ERROR, Place.of(config.toString()), Evaluation.message(e).strip(), ""));

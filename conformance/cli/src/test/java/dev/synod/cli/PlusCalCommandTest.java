@@ -86,6 +86,7 @@ class PlusCalCommandTest {
         assertThat(CommandRun.of(List.of("eval", "count", folder.resolve("MC.tla"))).ending(2)).contains("Counter.tla:14:14");
         write("count := tmp +", "SPECIFICATION Spec");
         assertThat(printed(engine, 2)).contains("at Counter.tla:14:18");
+        assertThat(CommandRun.of(List.of("parse", folder.resolve("MC.tla"))).out()).containsPattern("at +Counter.tla:14:18");
         edit(write("assert tmp > 0", "SPECIFICATION Spec"), "EXTENDS", "\nEXTENDS");
         assertThat(printed(engine, 1)).contains("cause Counter.tla:15:", "assertion at line 15").doesNotContain("line 14");
     }
@@ -103,6 +104,26 @@ class PlusCalCommandTest {
                 ====
                 """);
         assertThat(printed("tlc", 1)).contains("cause Counter.tla:7:50", "Counter.tla:13:3 (label Inc, process thread)");
+    }
+
+    @Test
+    void aToolboxModelAdvisesToTranslateTheUsersModule() throws IOException {
+        Path module = write("skip", "");
+        edit(module, "skip", "count := 1");
+        Path launch = Files.writeString(folder.resolve("Counter___First.launch"), """
+                <launchConfiguration type="org.lamport.tla.toolbox.tool.tlc.modelCheck">
+                <stringAttribute key="specName" value="Counter"/>
+                <stringAttribute key="modelBehaviorInit" value="Init"/><stringAttribute key="modelBehaviorNext" value="Next"/>
+                </launchConfiguration>
+                """);
+        assertThat(CommandRun.of(List.of("check", launch)).ending(3))
+                .containsPattern("synod translate \\S*" + folder.getFileName() + ".Counter.tla");
+    }
+
+    @Test
+    void aCarriageReturnEndsTheCommentBeforeDefaultInitValue() throws IOException {
+        edit(write("skip end process; process other = 3 variable unset; begin O: skip", "SPECIFICATION Spec"), "\n", "\r");
+        assertThat(printed("synod", 0)).contains("1 ok");
     }
 
     @Test
@@ -137,6 +158,40 @@ class PlusCalCommandTest {
         assertThat(printed("synod", 1)).contains("Inc(self = ", "(label Inc, process thread)");
         edit(module, "count + 2", "tmp[self] + 1");
         assertThat(printed("synod", 1)).contains("[obsolete-acceptance]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MC.cfg, SPECIFICATION", "Counter.tla, EXTENDS"})
+    void theAdvisedAcceptanceEndsWhenTheAlgorithmChanges(String file, String before) throws IOException {
+        Path module = write("count := tmp + 1", "SPECIFICATION Spec INVARIANT Correct");
+        edit(module, "tmp[self] + 1", "count + 1");
+        String advised = printed("synod", 3).replaceFirst(".*(.. synod: accept .*?)REASON.*", "$1by hand\n");
+        edit(folder.resolve(file), before, advised + before);
+        assertThat(printed("synod", 0)).contains("[edited-translation]").doesNotContain("are ignored");
+        edit(module, "tmp + 1", "tmp + 2");
+        assertThat(printed("synod", 3)).contains("algorithm has changed").doesNotContain("synod translate");
+        assertThat(CommandRun.of(List.of("translate", module)).out()).contains("WRONG", "algorithm has changed");
+        assertThat(module).content().contains("count + 1");
+    }
+
+    @Test
+    void aDeadLabelIsReportedInPlusCalAndAcceptedByItsTranslation() throws IOException {
+        write("if count > 7 then Dead: count := 1 end if", "SPECIFICATION Spec\n");
+        assertThat(printed("synod", 0)).contains("the label Dead is never reached", "this branch of Inc").doesNotContain("pc[", "pc'");
+        edit(folder.resolve("MC.cfg"), "\n", "\n\\* synod: accept dead-action Dead `pc[self] = \"Dead\"`: rare\n");
+        assertThat(printed("synod", 0)).doesNotContain("[dead-action]", "[obsolete-acceptance]");
+    }
+
+    @Test
+    void aTraceLeavesTheSpecificationInTheAlgorithm() throws IOException {
+        Path module = write("await count > 0", "SPECIFICATION Spec");
+        Path trace = Files.writeString(folder.resolve("run.ndjson"), """
+                {"format": "synod-trace/1", "spec": "Counter", "constants": {}, "observed": []}
+                {"n": 1, "node": "a", "action": "Get", "args": {"self": 1}}
+                {"n": 2, "node": "a", "action": "Inc", "args": {"self": 1}}
+                """);
+        assertThat(CommandRun.of(List.of("replay", trace, "--spec", module)).ending(1))
+                .contains("Counter.tla:14:11 (label Inc, process thread)");
     }
 
     @ParameterizedTest

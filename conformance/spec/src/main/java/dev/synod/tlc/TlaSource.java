@@ -57,7 +57,7 @@ public final class TlaSource {
             } else if (depth > 0) {
                 plain.append(character == '\n' ? '\n' : ' ');
             } else if (character == '\\' && text.startsWith("\\*", at)) {
-                while (at < text.length() && text.charAt(at) != '\n') {
+                while (at < text.length() && !endsLine(text, at)) {
                     plain.append(' ');
                     at++;
                 }
@@ -69,5 +69,10 @@ public final class TlaSource {
             at++;
         }
         return plain.toString();
+    }
+
+    /** The parser also takes a carriage return alone for the end of a line. */
+    private static boolean endsLine(String text, int at) {
+        return text.charAt(at) == '\n' || text.charAt(at) == '\r' && !text.startsWith("\n", at + 1);
     }
 }

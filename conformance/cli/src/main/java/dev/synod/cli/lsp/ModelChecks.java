@@ -5,6 +5,7 @@ import dev.synod.checker.StaticCheck;
 import dev.synod.cli.lsp.DocumentModels.Found;
 import dev.synod.engine.model.Evaluation;
 import dev.synod.explore.check.CheckRunner;
+import dev.synod.files.OutputFile;
 import dev.synod.spec.editing.Sources;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
@@ -32,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +100,7 @@ final class ModelChecks {
         }
     }
 
-    /** A failure is shown at once. A pass waits for the other models, because vacuity is judged by all together. */
+    /** A failure is shown at once. A pass is only named until all models are checked, because they judge vacuity together. */
     private void run(List<Found> models, Consumer<List<ModelResult>> show) throws IOException, InterruptedException {
         List<Found> waiting = new ArrayList<>(models);
         for (Found found : models) {
@@ -107,9 +109,7 @@ final class ModelChecks {
             }
             translate(found);
             check(found);
-            if (!passed.containsKey(found)) {
-                waiting.remove(found);
-            }
+            waiting.remove(found);
         }
         for (Map.Entry<Found, CheckedModel> pass : passed.entrySet()) {
             translate(pass.getKey());
@@ -125,9 +125,12 @@ final class ModelChecks {
     }
 
     private ModelResult waiting(List<Found> models) {
-        String names = models.stream().map(found -> found.model().name()).collect(Collectors.joining(", "));
-        return new ModelResult(Finding.of(FindingKind.LIMITED_CHECK, Place.of(document.toString()), "not yet decided: " + names, ""),
-                List.of());
+        String text = "not yet decided: " + names(models) + (passed.isEmpty() ? "" : "\nas expected so far: " + names(passed.keySet()));
+        return new ModelResult(Finding.of(FindingKind.LIMITED_CHECK, Place.of(document.toString()), text, ""), List.of());
+    }
+
+    private static String names(Collection<Found> models) {
+        return models.stream().map(found -> found.model().name()).collect(Collectors.joining(", "));
     }
 
     private ModelMarks marks(Found found) {
@@ -145,6 +148,11 @@ final class ModelChecks {
     private void translate(Found found) throws IOException {
         for (Map.Entry<Path, String> module : translations(found).texts.entrySet()) {
             overlay.put(module.getKey(), module.getValue());
+            // A Toolbox model has copies of its own.
+            Path beside = found.model().module().resolveSibling(module.getKey().getFileName());
+            if (beside.startsWith(overlay.work()) && Files.exists(beside)) {
+                OutputFile.writeString(beside, module.getValue());
+            }
         }
     }
 

@@ -5,11 +5,14 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
 import dev.synod.spec.finding.Severity;
+import dev.synod.tlc.Configuration.Keyword;
+import dev.synod.tlc.Configuration;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
+import dev.synod.tlc.check.ResultKind;
 import dev.synod.tlc.diagnostic.ModelDiagnostic;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.Model;
@@ -86,7 +89,24 @@ final class ModelMarks {
                 .filter(note -> !Finding.texts(findings).contains(note.toString())).map(note -> "\n" + note).collect(Collectors.joining());
         String verdict = translations.renewals.isEmpty() ? report.verdict().label() + " (" + result + ")"
                 : "the algorithm passes (" + result + "), but the build fails until its translation is written";
-        return note(FindingKind.CHECKER_NOTE, verdict + notes, findings);
+        return note(FindingKind.CHECKER_NOTE, verdict + scope(report) + notes, findings);
+    }
+
+    /** Says what a search without a violation has checked, so that a property which the configuration omits is noticed. */
+    private String scope(CheckedModel report) {
+        ResultKind kind = report.outcome().orElseThrow().kind();
+        if (kind != ResultKind.SUCCESS && kind != ResultKind.NO_VIOLATION_FOUND) {
+            return "";
+        }
+        Configuration configuration = Configuration.parse(model.config().place(), model.config().text());
+        String checked = names(configuration, Keyword.INVARIANT, Keyword.PROPERTY);
+        String bounds = names(configuration, Keyword.CONSTRAINT, Keyword.ACTION_CONSTRAINT);
+        return "\nchecked: " + (checked.isEmpty() ? "no invariant or property" : checked)
+                + (bounds.isEmpty() ? "" : "; bounded by " + bounds);
+    }
+
+    private static String names(Configuration configuration, Keyword... keywords) {
+        return Stream.of(keywords).flatMap(keyword -> configuration.names(keyword).stream()).collect(Collectors.joining(", "));
     }
 
     /** Returns whether a pinned count differs that depends on TLC's order of search. A build with TLC may fail for it. */

@@ -40,7 +40,8 @@ final class Translations {
     /** The texts to check. */
     final Map<Path, String> texts;
     private final List<Finding> unwritten = new ArrayList<>();
-    private final Map<Path, List<TranslationAcceptance>> acceptances = new HashMap<>();
+    /** What to say about each translation that has an acceptance, in place of calling it stale. */
+    private final Map<Path, Finding> edited = new HashMap<>();
 
     /** Takes the user's texts, and a function for those of a module's configurations. It is called only if the translation differs. */
     Translations(Map<Path, String> written, Function<Path, List<String>> configurations) {
@@ -57,30 +58,35 @@ final class Translations {
         List<String> configs = configurations.apply(file);
         boolean fairness = configs.stream().anyMatch(config -> !ConfigFile.parse(config).properties().isEmpty());
         List<TranslationAcceptance> accepted = configs.stream().flatMap(config -> TranslationAcceptance.in("", config).stream()).toList();
-        acceptances.put(file, accepted);
-        TranslationAcceptance.applied(accepted, check.findings(fairness)).stream().filter(Translations::asksForTranslation).findFirst()
-                .ifPresent(stale -> Renewal.of(module).ifPresent(renewal -> {
-                    renewals.put(file, renewal);
-                    texts.put(file, renewal.text());
-                    unwritten.add(warning(stale, file));
-                }));
+        List<Finding> found = check.findings(fairness, accepted);
+        if (check.acceptance(accepted).isPresent()) {
+            // An edited translation is never replaced, even if its acceptance has expired.
+            found.stream().filter(each -> check.error().isEmpty() || !each.refuses()).findFirst().ifPresent(each -> edited.put(file, each));
+            return;
+        }
+        found.stream().filter(Translations::asksForTranslation).findFirst().ifPresent(stale -> Renewal.of(module).ifPresent(renewal -> {
+            renewals.put(file, renewal);
+            texts.put(file, renewal.text());
+            unwritten.add(warning(stale, file, module));
+        }));
     }
 
     private static boolean asksForTranslation(Finding found) {
         return found.kind() == FindingKind.STALE_TRANSLATION || found.kind() == FindingKind.UNTRANSLATED_ALGORITHM;
     }
 
-    private static Finding warning(Finding stale, Path file) {
+    private static Finding warning(Finding stale, Path file, PlusCalModule module) {
         boolean missing = stale.kind() == FindingKind.UNTRANSLATED_ALGORITHM;
         return new Finding(stale.kind(), Severity.WARNING, stale.place(), "the PlusCal translation in " + file.getFileName() + " is "
                 + (missing ? "missing" : "out of date") + ", so the build fails. The editor checks a fresh one",
                 "Write it with the code action" + (missing ? ""
-                        : ". If you edited the translation on purpose, add this comment instead: " + TranslationAcceptance.TEMPLATE));
+                        : ". If you edited the translation on purpose, add this comment instead: "
+                                + TranslationAcceptance.template(module)));
     }
 
     /** Returns whether a tool that reads no configuration would refuse a translation. */
     boolean isAnyStale() {
-        return !renewals.isEmpty() || acceptances.values().stream().anyMatch(configured -> !configured.isEmpty());
+        return !renewals.isEmpty() || !edited.isEmpty();
     }
 
     /** Returns a warning for each translation that the build lacks: at its algorithm, and in a document that uses it. */
@@ -93,7 +99,7 @@ final class Translations {
     /** Returns a finding about the checked texts, which names the user's file in full, as one about what the user wrote. */
     Finding restored(Finding checked) {
         Path file = Path.of(checked.place().file());
-        Finding found = TranslationAcceptance.applied(acceptances.getOrDefault(file, List.of()), List.of(checked)).get(0);
+        Finding found = checked.kind() == FindingKind.STALE_TRANSLATION ? edited.getOrDefault(file, checked) : checked;
         Place at = found.place();
         String context = found.message().contains("\n") ? "" : at.context();
         return new Finding(found.kind(), found.severity(), restored(at.written(), renewals.get(file)),

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -170,6 +171,17 @@ class ModelChecksTest {
         assertThat(unconfirmed.at("/0/range/start/line").asInt()).isEqualTo(5);
         assertThat(unconfirmed.findValuesAsText("severity")).containsExactly("2");
         assertThat(severities(TWO.replace("x < 3", "<<TRUE>>[x + 1]"), "found evaluation error")).containsExactly("1");
+    }
+
+    @Test
+    void aPassIsNamedWhileOtherModelsWait(@TempDir Path unpacked) throws Exception {
+        write("spec/Two.cfg", CONFIG + 2);
+        write("spec/TwoBig.cfg", CONFIG + 3);
+        Sources sources = new Sources(unpacked);
+        Job job = new Job(Inputs.of(sources, module));
+        List<String> shown = new ArrayList<>();
+        ModelChecks.run(job, sources, Duration.ofMinutes(1), () -> shown.add(job.models.get(0).verdict().message()));
+        assertThat(shown).contains("not yet decided: spec/TwoBig\nas expected so far: spec/Two");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.spec.pluscal.PlusCalModule;
 import dev.synod.spec.pluscal.Renewal;
+import dev.synod.spec.pluscal.TranslationAcceptance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,9 +113,33 @@ class PlusCalEditingTest {
         String written = String.join("", lines.subList(0, line(edit) - 1)) + edit.get("newText").asText()
                 + String.join("", lines.subList(edit.at("/range/end/line").asInt(), lines.size()));
         assertThat(written.replace(lineEnd, "")).doesNotContain("\n");
-        assertThat(diagnostic(written, "checker-note").get("message").asText()).contains("Counter: ok");
+        assertThat(diagnostic(written, "checker-note").get("message").asText()).contains("Counter: ok", "checked: Correct, Small");
         assertThat(editor.all()).hasSize(1);
         assertThat(module).hasContent(TRANSLATED);
+    }
+
+    @Test
+    void anEditOfTheAlgorithmEndsAnAcceptance() throws Exception {
+        String comment = TranslationAcceptance.template(PlusCalModule.of(TRANSLATED).orElseThrow()).replace("REASON", "by hand");
+        Files.writeString(folder.resolve("Counter.cfg"), CONFIG + comment);
+        String edited = TRANSLATED.replace("tmp[self] + 1", "count + 1");
+        assertThat(diagnostic(edited, "checker-note").toString()).contains("Counter: ok");
+        JsonNode expired = diagnostic(edited.replace("tmp + 1", "tmp + 2"), "stale-translation");
+        assertThat(expired.toString()).contains("algorithm has changed", "\"severity\":1");
+        assertThat(editor.ask("codeAction", module, 2, 0)).isEmpty();
+    }
+
+    @Test
+    void aToolboxModelGetsTheFreshTranslation() throws Exception {
+        Files.delete(folder.resolve("Counter.cfg"));
+        Files.writeString(Files.createDirectory(folder.resolve("Counter.toolbox")).resolve("Counter___First.launch"), """
+                <launchConfiguration type="org.lamport.tla.toolbox.tool.tlc.modelCheck">
+                <stringAttribute key="specName" value="Counter"/>
+                <stringAttribute key="modelBehaviorInit" value="Init"/><stringAttribute key="modelBehaviorNext" value="Next"/>
+                <listAttribute key="modelCorrectnessInvariants"><listEntry value="1Correct"/></listAttribute>
+                </launchConfiguration>
+                """);
+        assertThat(line(diagnostic(TRANSLATED.replace("tmp + 1", "tmp + 3"), "counterexample"))).isEqualTo(6);
     }
 
     @Test

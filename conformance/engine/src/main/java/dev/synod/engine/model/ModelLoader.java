@@ -16,7 +16,6 @@ import dev.synod.engine.value.ValueText;
 import dev.synod.spec.checks.PlusCalTranslation;
 import dev.synod.spec.checks.RefusedException;
 import dev.synod.spec.finding.Finding;
-import dev.synod.spec.pluscal.TranslationAcceptance;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -61,10 +60,7 @@ public final class ModelLoader {
      */
     public static ModelChecks check(ModuleSource source, LoadRequest request) {
         ModuleCache.Read read = source.root();
-        List<Finding> ofModules = source.findings(read);
-        if (!ofModules.isEmpty()) {
-            ofModules = TranslationAcceptance.applied(request.acceptances(), ofModules);
-        }
+        List<Finding> ofModules = source.findings(read, request.acceptances());
         // A stale translation would make any other error misleading.
         List<Finding> found = new ArrayList<>(RefusedException.unlessErrors(ofModules));
         ModelChecks checks = ModelChecks.of(source::resolve, read.spec(), request);

@@ -5,6 +5,7 @@ import dev.synod.spec.checks.ModuleChecks;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.pluscal.TranslationAcceptance;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -84,10 +85,10 @@ public final class ModuleSource {
     }
 
     /** Returns the findings about the modules that were read and the files beside them. Fairness conditions are not looked at. */
-    public List<Finding> findings(ModuleCache.Read read) {
+    public List<Finding> findings(ModuleCache.Read read, List<TranslationAcceptance> accepted) {
         Set<String> modules = read.spec().sources().keySet();
         Place place = Place.of(name + ".tla");
-        List<Finding> found = new ArrayList<>(ModuleChecks.of(read.spec(), file, places, false));
+        List<Finding> found = new ArrayList<>(ModuleChecks.of(read.spec(), file, places, false, accepted));
         libraries.passedOver(modules, read.standard(), places)
                 .forEach(note -> found.add(Finding.of(FindingKind.IGNORED_FILE, place, note, "")));
         if (libraries.hasOperators(modules)) {

@@ -118,7 +118,7 @@ final class ActionPoints {
 
     private Point branchPoint(Expr branch, Probe taken) {
         Point point = new Point(FindingKind.DEAD_BRANCH, branch.position(), Exercise.BRANCH, taken,
-                wording -> "the branch " + source.quote(branch) + " of " + source.owner(branch.position()) + wording.isNever("taken"));
+                wording -> source.branch(branch) + " of " + source.owner(branch.position()) + wording.isNever("taken"));
         point.part = source.identify(branch);
         return point;
     }
@@ -204,7 +204,9 @@ final class ActionPoints {
 
     private Probe guard(Expr condition, boolean value, Surroundings around, Probe before) {
         Probe probe = before.child(Probe.Mode.ACTION, around.reached(value ? condition : Logic.not(condition)),
-                wording -> source.quote(condition, wording.place()) + wording.isNever(Boolean.toString(value)) + around.qualifier());
+                wording -> source.testedLabel(condition).map(label -> "the label " + label + wording.isNever("reached"))
+                        .orElseGet(() -> source.quote(condition, wording.place()) + wording.isNever(Boolean.toString(value)))
+                        + around.qualifier());
         probe.guards = List.of(condition);
         return probe;
     }

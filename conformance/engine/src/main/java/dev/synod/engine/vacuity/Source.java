@@ -2,6 +2,9 @@ package dev.synod.engine.vacuity;
 
 import dev.synod.engine.Engine;
 import dev.synod.engine.model.Model;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.finding.PlusCalPlace;
+import dev.synod.spec.pluscal.Label;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -14,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.NullMarked;
@@ -66,6 +70,20 @@ final class Source {
         }
         int line = at.place().written().line();
         return quote(expr) + (line == from.place().written().line() ? "" : " (line " + line + ")");
+    }
+
+    /** Names a branch. One that is translated from PlusCal statements is not quoted, because the user has not written that text. */
+    String branch(Expr branch) {
+        Position at = branch.position();
+        return at.place().pluscal() != null && at.plusCalText().isEmpty() ? "this branch" : "the branch " + quote(branch);
+    }
+
+    /** Returns the PlusCal label, if a guard is the translation's test that control is at it. */
+    Optional<String> testedLabel(Expr guard) {
+        Position at = guard.position();
+        return at.plusCalLabel().map(Label::place)
+                .filter(label -> guard.is(Builtin.EQUAL) && label.equals(at.place().pluscal()) && at.plusCalText().isEmpty())
+                .map(PlusCalPlace::label);
     }
 
     /** Returns the name of the top-level definition around a position, or else that of the module. */

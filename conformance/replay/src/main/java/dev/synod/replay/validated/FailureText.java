@@ -6,14 +6,19 @@ import dev.synod.replay.result.Operand;
 import dev.synod.replay.result.SourceLocation;
 import dev.synod.replay.result.VariableDifference;
 import dev.synod.replay.result.Violation;
+import dev.synod.spec.config.SourceText;
 import dev.synod.spec.difference.Rows;
+import dev.synod.spec.finding.Place;
+import dev.synod.spec.pluscal.PlusCalModule;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes a divergence or a violation, with the cause first. Long values are cut or left out, since the reason says how they differ. */
@@ -90,7 +95,9 @@ final class FailureText {
     }
 
     private static String other(Attempt attempt) {
-        String why = ": " + attempt.reason() + " (" + attempt.location().line() + ":" + attempt.location().column() + ")";
+        SourceLocation location = attempt.location();
+        Place at = inPlusCal(location).map(Place::written).orElse(new Place("", location.line(), location.column()));
+        String why = ": " + attempt.reason() + " (" + at.line() + ":" + at.column() + ")";
         String whole = attempt.action() + bindings(attempt.bindings()) + why;
         return Rows.fits(whole) ? whole : attempt.action() + why;
     }
@@ -193,7 +200,24 @@ final class FailureText {
         if (location.file() == null) {
             return location.toString();
         }
-        return relative(location.file()) + ":" + location.line() + ":" + location.column();
+        return inPlusCal(location).map(Place::described)
+                .orElse(relative(location.file()) + ":" + location.line() + ":" + location.column());
+    }
+
+    /** Returns a location in a translation with its source in the algorithm, for which a released result has no room. */
+    private static Optional<Place> inPlusCal(SourceLocation location) {
+        Path file = location.file();
+        if (file == null) {
+            return Optional.empty();
+        }
+        try {
+            return PlusCalModule.of(SourceText.read(file))
+                    .map(module -> module.mapped(relative(file).toString(), location.line(), location.column()))
+                    .filter(place -> place.pluscal() != null);
+        } catch (IOException e) {
+            // A result may outlive its modules.
+            return Optional.empty();
+        }
     }
 
     static Path relative(Path path) {

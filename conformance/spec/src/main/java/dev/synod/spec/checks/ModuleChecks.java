@@ -5,6 +5,7 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
 import dev.synod.spec.pluscal.PlusCalModule;
+import dev.synod.spec.pluscal.TranslationAcceptance;
 import dev.synod.spec.pluscal.TranslationCheck;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -33,6 +34,12 @@ public final class ModuleChecks {
      * @param fairness whether fairness conditions matter
      */
     public static List<Finding> of(ResolvedSpec spec, Path module, List<Path> library, boolean fairness) {
+        return of(spec, module, library, fairness, List.of());
+    }
+
+    /** Does the same, given the acceptances in a configuration. */
+    public static List<Finding> of(ResolvedSpec spec, Path module, List<Path> library, boolean fairness,
+            List<TranslationAcceptance> accepted) {
         List<Finding> found = new ArrayList<>();
         spec.sources().forEach((name, lines) -> {
             if (lines.stream().anyMatch(line -> line.contains("TRANSLATION") || line.contains("--algorithm") || line.contains("--fair"))) {
@@ -40,8 +47,8 @@ public final class ModuleChecks {
                 // The parser may have read a rewritten copy, which lacks the text around the module.
                 found.addAll(Stream.concat(Stream.of(module.resolveSibling(file)),
                                 SharedModules.library(module, library).stream().map(folder -> folder.resolve(file)))
-                        .filter(Files::isRegularFile).findFirst().map(path -> translation(path, fairness))
-                        .orElseGet(() -> translation(Path.of(file), String.join("\n", lines), fairness)));
+                        .filter(Files::isRegularFile).findFirst().map(path -> translation(path, fairness, accepted))
+                        .orElseGet(() -> translation(Path.of(file), String.join("\n", lines), fairness, accepted)));
             }
         });
         found.addAll(ofParser(spec));
@@ -57,8 +64,12 @@ public final class ModuleChecks {
 
     /** Returns the findings about the PlusCal translation in one file, which need not parse. */
     public static List<Finding> translation(Path module, boolean fairness) {
+        return translation(module, fairness, List.of());
+    }
+
+    private static List<Finding> translation(Path module, boolean fairness, List<TranslationAcceptance> accepted) {
         try {
-            return translation(module, SourceText.read(module), fairness);
+            return translation(module, SourceText.read(module), fairness, accepted);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -70,7 +81,8 @@ public final class ModuleChecks {
                 .stream().toList();
     }
 
-    private static List<Finding> translation(Path module, String text, boolean fairness) {
-        return PlusCalModule.of(text).map(read -> new TranslationCheck(Words.path(module), read).findings(fairness)).orElse(List.of());
+    private static List<Finding> translation(Path module, String text, boolean fairness, List<TranslationAcceptance> accepted) {
+        return PlusCalModule.of(text).map(read -> new TranslationCheck(Words.path(module), read).findings(fairness, accepted))
+                .orElse(List.of());
     }
 }

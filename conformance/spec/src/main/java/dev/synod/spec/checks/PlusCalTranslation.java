@@ -36,7 +36,7 @@ public final class PlusCalTranslation {
             List<TranslationAcceptance> own = TranslationAcceptance.in(file, text);
             unused.addAll(own);
             PlusCalModule.of(text, tools).map(module -> new TranslationCheck(file, module)).ifPresent(check -> {
-                found.addAll(TranslationAcceptance.applied(configured, check.findings(fairness)));
+                found.addAll(check.findings(fairness, configured));
                 unused.removeIf(each -> (own.contains(each) || configured.contains(each)) && each.covers(file) && check.differs());
             });
         });

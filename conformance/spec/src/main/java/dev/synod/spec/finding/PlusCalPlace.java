@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
  * The part of a PlusCal algorithm from which a part of its translation comes. Lines and columns count from 1, and the end is inclusive.
  *
  * @param label     the label of the step, as it is written or as the translator adds it; empty outside of steps
- * @param process   the process whose text has the step or declaration; may be empty
+ * @param process   the process whose text has the step or declaration, or the only one that calls the step's procedure; may be empty
  * @param procedure the procedure whose text has it; may be empty
  */
 @NullMarked

@@ -4,8 +4,12 @@ import java.lang.reflect.Field;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,6 +19,10 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class Origins {
+    private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
+
+    /** The end of each string, by the end that the translator gives it. */
+    private final Map<Integer, Integer> stringEnds = new HashMap<>();
     private final AsciiText module;
     private final AsciiText translation;
     private final Node root = new Node(0);
@@ -80,6 +88,11 @@ final class Origins {
                 Object region = get(mark, "getOrigin");
                 Node leaf = new Node(offset(get(region, "getBegin")));
                 leaf.to = offset(get(region, "getEnd"));
+                Matcher string = STRING.matcher(module.text).region(leaf.from, module.text.length());
+                if (string.lookingAt()) {
+                    // The translator does not count the quotation marks of a string.
+                    stringEnds.put(leaf.to, string.end());
+                }
                 add(leaf, new Span(translation.offset(line, (int) get(mark, "getBeginColumn")),
                         translation.offset(line, (int) get(mark, "getEndColumn"))), open.element());
             }
@@ -142,7 +155,8 @@ final class Origins {
 
     /** What ends with the call of a macro has its end in the macro's body, which stands earlier. */
     private Span span(int from, int to) {
-        return new Span(from, from < to ? to : Math.max(from + 1, module.text.indexOf('\n', from)));
+        int end = stringEnds.getOrDefault(to, to);
+        return new Span(from, from < end ? end : Math.max(from + 1, module.text.indexOf('\n', from)));
     }
 
     /** Returns the sources of the tokens in a stretch of the translation that are copied from the algorithm. */

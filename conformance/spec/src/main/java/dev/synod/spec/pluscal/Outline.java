@@ -42,17 +42,18 @@ final class Outline {
     private void addLabels(PlusCalTree part, PlusCalTree renamed) {
         List<PlusCalTree> steps = steps(part);
         List<PlusCalTree> renamedSteps = steps(renamed);
+        String process = onlyProcess(part);
         // An algorithm that needs no variable pc has one action for each process.
         String onlyAction = part.kind().equals("Uniprocess") ? "Next" : renamed.text("name");
         for (int index = 0; index < steps.size(); index++) {
             PlusCalTree step = steps.get(index);
             alignment.freshUnit(renamedSteps.get(index).text("label"))
                     .or(() -> alignment.freshUnit(onlyAction).filter(unit -> steps.size() == 1))
-                    .ifPresent(action -> labels.put(action.name(), label(part, step, action)));
+                    .ifPresent(action -> labels.put(action.name(), label(part, process, step, action)));
         }
     }
 
-    private Label label(PlusCalTree part, PlusCalTree step, Alignment.Unit action) {
+    private Label label(PlusCalTree part, String process, PlusCalTree step, Alignment.Unit action) {
         String name = step.text("label");
         boolean written = module.text.startsWith(name, step.start(module));
         // The origin of an added label is that of an earlier token.
@@ -63,7 +64,7 @@ final class Outline {
         Stream<Integer> calls = step.step().flatMap(node -> node.macroCall(module).stream());
         List<Integer> lines = Stream.of(Stream.of(from), origins.starts(generated), calls).flatMap(offsets -> offsets).map(module::line)
                 .distinct().sorted().toList();
-        return new Label(action.name(), place(span, name, nameIf("Process", part), nameIf("Procedure", part)), lines,
+        return new Label(action.name(), place(span, name, process, nameIf("Procedure", part)), lines,
                 part.texts("minusLabels").contains(name));
     }
 
@@ -86,10 +87,16 @@ final class Outline {
                 process, procedure);
     }
 
-    /** Returns the processes in which a label's step can be taken. */
-    List<PlusCalTree> processes(Label label) {
-        return parts.stream().filter(part -> part.kind().equals("Process")).filter(process -> process.text("name")
-                .equals(label.place().process()) || PlusCalFaults.called(process, parts.get(0)).contains(label.place().procedure()))
+    /** Returns the name of the process that runs a part; empty for a procedure that several call, or none. */
+    private String onlyProcess(PlusCalTree part) {
+        List<PlusCalTree> running = processes(nameIf("Process", part), nameIf("Procedure", part));
+        return running.size() == 1 ? running.get(0).text("name") : "";
+    }
+
+    /** Returns the processes that call a procedure or, if its name is empty, the process of a name. */
+    List<PlusCalTree> processes(String name, String procedure) {
+        return parts.stream().filter(part -> part.kind().equals("Process")).filter(process -> procedure.isEmpty()
+                ? process.text("name").equals(name) : PlusCalFaults.called(process, parts.get(0)).contains(procedure))
                 .toList();
     }
 }

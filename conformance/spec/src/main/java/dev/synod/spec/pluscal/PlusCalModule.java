@@ -4,12 +4,14 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +94,11 @@ public final class PlusCalModule {
         return mapAt(place).flatMap(known -> known.of(place)).map(found -> place.from(found.place())).orElse(place);
     }
 
+    /** Does the same for a line and a column as the parser counts it. */
+    public Place mapped(String file, int line, int column) {
+        return mapped(new Place(file, line, ascii.column(ascii.offset(line - 1, column - 1))));
+    }
+
     /** Does the same for a finding of the parser or of TLC. The lines that a parser's error refers to are mapped too. */
     Finding mapped(Finding found) {
         Place at = found.place();
@@ -126,8 +133,20 @@ public final class PlusCalModule {
     /** Returns the processes that take a label's step, each with whether it is fair; none in an algorithm without processes. */
     public Map<String, Boolean> processes(Label label) {
         Map<String, Boolean> fair = new LinkedHashMap<>();
-        map().orElseThrow().outline.processes(label).forEach(each -> fair.put(each.text("name"), !each.text("fairness").equals("0")));
+        map().orElseThrow().outline.processes(label.place().process(), label.place().procedure())
+                .forEach(each -> fair.put(each.text("name"), !each.text("fairness").equals("0")));
         return fair;
+    }
+
+    /** Returns a hash of the algorithm. Comments, line ends and the translator's version do not affect it. Users store it. */
+    String fingerprint() {
+        List<Token> code = Token.in(ascii, new Span(start, start + source.algorithm().length()));
+        StringBuilder words = new StringBuilder();
+        code.forEach(token -> words.append(token.word()).append(' '));
+        JunctionLists.roles(ascii, code, at -> true).forEach(role -> words.append(role.depth()).append(role.bullet() ? '*' : ' '));
+        CRC32 hash = new CRC32();
+        hash.update(words.toString().getBytes(StandardCharsets.UTF_8));
+        return "%08x".formatted(hash.getValue());
     }
 
     /** Returns the line in which the algorithm begins. */

@@ -8,8 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +105,15 @@ final class SourceMap {
             boolean endsAfterStart = line > place.line() || line == place.line() && module.column(span.to() - 1) >= place.column();
             return endsAfterStart && (line < end.line() || line == end.line() && module.column(span.from()) <= end.column());
         }).toArray();
+    }
+
+    /** Returns whether the algorithm's own expressions are nested alike in both translations, as far as these have the same tokens. */
+    boolean hasSameLists() {
+        Set<Integer> paired = IntStream.range(0, written.size()).mapToObj(at -> alignment.partner(at, at)).collect(Collectors.toSet());
+        IntPredicate isCopied = at -> at != Alignment.NONE && paired.contains(at)
+                && !origins.copied(fresh.tokens().get(at).span()).isEmpty();
+        return JunctionLists.roles(module, written, at -> isCopied.test(alignment.partner(at, at)))
+                .equals(JunctionLists.roles(fresh.text(), fresh.tokens(), isCopied));
     }
 
     /** Returns the message that each assertion would have now, by the one that it has in the file. */

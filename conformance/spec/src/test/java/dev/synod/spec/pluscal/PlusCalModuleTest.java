@@ -93,7 +93,8 @@ class PlusCalModuleTest {
     @ParameterizedTest
     @MethodSource("spellings")
     void eachNumberLeadsToItsSourceWithLabelAndProcess(String text) {
-        List<String> contexts = List.of("", "", " (label a, process one)", " (label w, procedure work)", " (process one)",
+        List<String> contexts = List.of("", "", " (label a, process one)", " (label w, process one, procedure work)",
+                " (process one)",
                 " (label a, process one)", " (label a, process one)", " (label a, process two)", " (label a, process two)");
         assertThat(new TranslationCheck("M.tla", module(text)).findings(true)).isEmpty();
         for (int index = 0; index < contexts.size(); index++) {
@@ -146,6 +147,50 @@ class PlusCalModuleTest {
     void aMissingSemicolonIsAtTheEndOfItsStatement(String next) {
         Finding error = new TranslationCheck("M.tla", module(algorithm("{ a: x := 1 \\* one\n" + next + " }"))).error().orElseThrow();
         assertThat(error.toString()).startsWith("M.tla:3:11: PlusCal: a semicolon is missing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"define { P ==\n%s } { a: skip }", "{ a: await\n%s }", "macro m() { x := (\n%s) } { a: m() }"})
+    void indentationMattersWhereItChangesAList(String body) {
+        for (String last : List.of("\\/ x = 3", "=> x = 3")) {
+            String list = "\\/ x = 0\n\\/ x = 1 => x = 2\n    " + last;
+            String text = translated(algorithm(body.formatted(list)));
+            PlusCalModule shifted = module(text.replace("\n" + list, ("\n" + list).replace("\n", "\n ")));
+            assertThat(new TranslationCheck("M.tla", shifted).findings(true)).isEmpty();
+            assertThat(shifted.fingerprint()).isEqualTo(module(text).fingerprint());
+            PlusCalModule changed = module(text.replaceFirst("x = 2\n +", "x = 2\n"));
+            assertThat(new TranslationCheck("M.tla", changed).findings(true)).singleElement().asString().contains("indented otherwise");
+            assertThat(changed.fingerprint()).isNotEqualTo(module(text).fingerprint());
+        }
+    }
+
+    @Test
+    void aFingerprintDependsOnlyOnTheAlgorithm() {
+        // Users have stored such values.
+        assertThat(spellings().filter(text -> text.contains("M {")).map(text -> module(text).fingerprint())).containsOnly("8ddfea2d");
+        assertThat(module(BRACES.replace("101;", "(* one *) 101; \\* two").replace("\n", "\r\n")).fingerprint()).isEqualTo("8ddfea2d");
+        assertThat(module(BRACES.replace("process", "fair process")).fingerprint()).isNotEqualTo("8ddfea2d");
+    }
+
+    @Test
+    void anAcceptanceCoversNeitherAnErrorNorAnEmptyTranslation() {
+        String text = translated(BRACES).replace("====", "\\* synod: accept stale-translation: by hand\n====");
+        for (String edited : List.of(text.replace(":= 109", "= 109"), text.replaceFirst("(?s)CONSTANT.*(?=.. END)", ""))) {
+            assertThat(new TranslationCheck("M.tla", module(edited)).findings(true)).singleElement().matches(Finding::refuses);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"x = \"idle\"", "x = \"\"", "\"a\" = x", "x = \"a\\\"b\""})
+    void aStringIsQuotedWhole(String guard) {
+        String text = translated(algorithm("{ a: await " + guard + " }"));
+        assertThat(module(text).quote(mapped(text, guard))).contains("await " + guard);
+    }
+
+    @Test
+    void aProcedureThatTwoProcessesCallNamesNeither() {
+        String text = translated(BRACES.replace("x := 109", "call work(109)"));
+        assertThat(mapped(text, "104").context()).isEqualTo(" (label w, procedure work)");
     }
 
     @Test

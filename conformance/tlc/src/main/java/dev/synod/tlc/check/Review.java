@@ -17,8 +17,10 @@ import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.net.URL;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,7 +81,8 @@ final class Review {
     /** Checks the PlusCal translations of a model, with the translator of the tools that will check it, and analyzes it meanwhile. */
     List<Finding> translations(Model given, TlaTools tools) throws IOException {
         boolean fairness = !ConfigFile.parse(given.config().text()).properties().isEmpty();
-        Map<Path, String> modules = ModuleScan.texts(given.module(), library);
+        Map<Path, String> modules = new LinkedHashMap<>();
+        ModuleScan.texts(given.module(), library).forEach((file, text) -> modules.put(original(given, file), text));
         URL translator = tools.classPath().toUri().toURL();
         List<TranslationAcceptance> accepted = TranslationAcceptance.in(given.config().place(), given.config().text());
         CompletableFuture<List<Finding>> found =
@@ -94,6 +97,12 @@ final class Review {
             }
             throw e;
         }
+    }
+
+    /** A Toolbox model is checked on copies in the cache, which advice must not name. */
+    private static Path original(Model given, Path file) {
+        Path original = given.folder().resolve(file.getFileName());
+        return given.config().source().toString().endsWith(".launch") && Files.exists(original) ? original : file;
     }
 
     /** Returns the algorithms that {@link #translations} has read. */

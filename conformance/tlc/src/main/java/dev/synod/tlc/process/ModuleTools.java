@@ -4,7 +4,6 @@ import dev.synod.files.OutputFile;
 import dev.synod.files.TemporaryFiles;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.pluscal.PlusCalModules;
-import dev.synod.spec.pluscal.TranslationAcceptance;
 import dev.synod.spec.sany.Remedies;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.Folders;
@@ -148,10 +147,9 @@ public class ModuleTools {
         if (!ALGORITHM.matcher(before).find()) {
             return new ModuleReport(module, Status.NOTHING_TO_DO, "no algorithm", Optional.empty(), Optional.empty());
         }
-        Optional<TranslationAcceptance> accepted = EditedTranslations.acceptance(module);
-        if (accepted.isPresent()) {
-            return new ModuleReport(module, Status.NOTHING_TO_DO, "the edited translation is kept, as accepted at " + accepted.get().place()
-                    + "; to replace it, delete it first", Optional.empty(), Optional.empty());
+        Optional<ModuleReport> kept = EditedTranslations.kept(module);
+        if (kept.isPresent()) {
+            return kept.get();
         }
         Path log = log(module, "translate");
         Path folder = TemporaryFiles.directory("synod-pcal-");

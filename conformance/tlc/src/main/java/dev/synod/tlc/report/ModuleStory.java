@@ -1,6 +1,8 @@
 package dev.synod.tlc.report;
 
 import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.Place;
+import dev.synod.spec.finding.ReleasedText;
 import dev.synod.spec.sany.Remedies;
 import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.tlc.ModuleReport;
@@ -35,7 +37,7 @@ public final class ModuleStory {
             return List.of(name + ": " + report.status().label() + (message.isEmpty() ? "" : ", " + message));
         }
         lines.add(name + ": " + report.status().label());
-        report.location().ifPresent(at -> lines.add("  at        " + at));
+        report.location().ifPresent(at -> lines.add("  at        " + place(report, at)));
         report.message().lines().filter(line -> !line.isBlank()).forEach(line -> lines.add("  message   " + line));
         report.location().flatMap(at -> remedy(report.message(), report.module(), at))
                 .ifPresent(fix -> lines.add("  fix       " + fix));
@@ -56,6 +58,13 @@ public final class ModuleStory {
         List<String> parts = new ArrayList<>();
         counts.forEach((status, count) -> parts.add(count + " " + status.label()));
         return Words.of(reports.size(), "module") + ": " + String.join(", ", parts);
+    }
+
+    /** A released report has the source of an error in PlusCal only in its message. */
+    private static String place(ModuleReport report, Location at) {
+        return report.message().lines().flatMap(line -> ReleasedText.findings(line).stream()).map(Finding::place)
+                .filter(place -> place.pluscal() != null && place.line() == at.beginLine() && place.file().equals(at.module() + ".tla"))
+                .findFirst().map(Place::described).orElse(at.toString());
     }
 
     private static Optional<String> remedy(String message, Path module, Location at) {

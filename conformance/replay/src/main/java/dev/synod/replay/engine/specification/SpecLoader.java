@@ -105,7 +105,7 @@ public final class SpecLoader {
         root = parse(module).spec();
         names = new ModuleNames(module, root);
         library.check(root.sources().keySet());
-        ResolvedSpec properties = model == null ? null : properties(model);
+        ResolvedSpec properties = model == null ? null : properties(model, asked);
         Optional<ModuleNames.Behaviour> named = names.behaviour(configuration);
         request = ofRoot(named.map(formulas -> formulas.namedIn(asked)).orElse(asked), properties);
         Configuration fitting = check(named.isPresent());
@@ -149,10 +149,10 @@ public final class SpecLoader {
         checkAsked();
     }
 
-    private ResolvedSpec properties(Path model) {
+    private ResolvedSpec properties(Path model, LoadRequest asked) {
         ModuleCache.Read read = parse(model);
         library.check(read.spec().sources().keySet());
-        findings.addAll(RefusedException.unlessErrors(modules.findings(read)));
+        findings.addAll(RefusedException.unlessErrors(modules.findings(read, asked.acceptances())));
         return read.spec();
     }
 
