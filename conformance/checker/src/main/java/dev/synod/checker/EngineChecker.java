@@ -142,7 +142,9 @@ public final class EngineChecker implements EngineRunner {
         Model model;
         try {
             model = ModelLoader.load(source, configuration, folder(run));
-            Optional<String> input = confined ? Support.operator(model, configuration, ExternalInputs::isInput) : Optional.empty();
+            Optional<String> impure = confined ? Support.impureOperator(model, configuration) : Optional.empty();
+            Optional<String> input = confined ? Support.operator(model, configuration, ExternalInputs::isInput)
+                    .or(() -> impure) : Optional.empty();
             if (input.isPresent()) {
                 throw new Declined("the model uses " + input.get() + ", which is not run here");
             }
