@@ -46,6 +46,8 @@ final class Confirmation {
     private static final Duration QUICKLY = Duration.ofSeconds(3);
     private static final Duration GLANCE = Duration.ofMillis(500);
     static final String KERNEL = "the kernel";
+    static final String NO_INITIAL_STATE =
+            "No state satisfies the assumptions and the initial predicate, so every invariant would hold vacuously";
     private static final String OPEN = "The kernel found no proof. It knows the type of a constant only from an ASSUME";
     private static final String ADVICE = "Add a hint, raise --time-limit (in Maven, synod.timeout), or write the proof in steps";
 
@@ -88,9 +90,9 @@ final class Confirmation {
     InductionResult completed(InductionResult result, Consumer<Judgement> each) {
         boolean proved = !result.isProved() && result.obligations().stream().allMatch(one -> one.isProved() || one.isUndecided())
                 && open().isEmpty();
-        if (proved && isContradictory(limit)) {
-            Judgement impossible = Judgement.unknown("what is assumed is possible",
-                    "The assumptions contradict each other, so anything would follow from them");
+        Optional<String> vacuity = proved ? vacuity(limit) : Optional.empty();
+        if (vacuity.isPresent()) {
+            Judgement impossible = Judgement.unknown("what is assumed is possible", vacuity.get());
             each.accept(impossible);
             return result.withObligations(List.of(impossible)).plusRests(assumptions(claim()).toList()).withNotes(List.of());
         }
@@ -103,6 +105,18 @@ final class Confirmation {
         }
         // The notes name the assumptions that the sorted encoding has left out, and the kernel may have used these.
         return result.withObligations(obligations).withNotes(proved ? List.of() : result.notes());
+    }
+
+    /** Returns why the kernel would prove any invariant, if it finds a reason. It can count better than the sorted encoding. */
+    private Optional<String> vacuity(Duration time) {
+        if (isContradictory(time)) {
+            return Optional.of("The assumptions contradict each other, so anything would follow from them");
+        }
+        InvarianceClaim claim = typedClaim();
+        Proposal proposal = Proposal.of(claim.invariant(), induction, invariant);
+        try (InductionSearch search = new InductionSearch(new LeafProof(claim.leaf()), proposal, cache, QUICKLY)) {
+            return search.isVacuous() ? Optional.of(NO_INITIAL_STATE) : Optional.empty();
+        }
     }
 
     /** The sorted encoding looks for a contradiction only among the assumptions that it can translate, and the kernel uses all. */
@@ -190,9 +204,9 @@ final class Confirmation {
         return result.plus(doubt);
     }
 
-    /** Returns whether the kernel proves the theorems, from assumptions in which it finds no contradiction. */
+    /** Returns whether the kernel proves the theorems, from assumptions and initial states in which it finds no contradiction. */
     boolean succeeds() {
-        return open().isEmpty() && !isContradictory(limit);
+        return open().isEmpty() && vacuity(limit).isEmpty();
     }
 
     /** Returns the same after a short search. If that fails, the full one is still made when it is needed. */
@@ -200,7 +214,7 @@ final class Confirmation {
         if (open == null && proves(typedClaim(), Collections.min(List.of(limit, QUICKLY)), (lemma, holds) -> holds)) {
             open = List.of();
         }
-        return open != null && open.isEmpty() && !isContradictory(Collections.min(List.of(limit, GLANCE)));
+        return open != null && open.isEmpty() && vacuity(Collections.min(List.of(limit, GLANCE))).isEmpty();
     }
 
     /** Returns whether the kernel proves that only finite sets are counted. */

@@ -24,11 +24,15 @@ final class CountedSets {
     private CountedSets() {
     }
 
-    /** Returns whether that is proved of the initial predicate, the invariant, and the actions and properties where the invariant holds. */
+    /**
+     * Returns whether that is proved of the assumptions, the cited lemmas, the initial predicate and the invariant, and of the actions and
+     * properties where the invariant holds.
+     */
     static boolean areFinite(InvarianceClaim claim, Duration each) {
         Leaf leaf = claim.leaf();
         Term invariant = leaf.expand(claim.invariant());
-        Stream<Term> evaluated = Stream.concat(Stream.of(invariant), parts(leaf.expand(leaf.goal()), Terms.TRUE, invariant));
+        Stream<Term> stated = leaf.formulas().stream().flatMap(formula -> parts(leaf.expand(formula), Terms.TRUE, invariant));
+        Stream<Term> evaluated = Stream.concat(Stream.of(invariant), stated);
         return evaluated.flatMap(formula -> Occurrence.find(formula, Finiteness::isSize).stream())
                 .map(size -> size.requires(Finiteness.finite(size.term().arg(0)))).distinct()
                 .allMatch(finite -> proves(leaf.showing(finite), each));

@@ -110,8 +110,7 @@ final class KernelInduction {
         Proposal proposal = Proposal.of(claim.invariant(), induction, invariant).observing(ObservedKinds.of(reached), refuted.keySet());
         try (InductionSearch search = new InductionSearch(proof, proposal, cache, limit).unfoldingRecursion()) {
             if (reached.isEmpty() && search.isVacuous()) {
-                report.accept(Judgement.unknown("what is assumed is possible",
-                        "No state satisfies the assumptions and the initial predicate, so every invariant would hold vacuously"));
+                report.accept(Judgement.unknown("what is assumed is possible", Confirmation.NO_INITIAL_STATE));
                 return;
             }
             search.prove((premise, proved) -> {

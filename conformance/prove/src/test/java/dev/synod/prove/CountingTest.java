@@ -48,6 +48,33 @@ class CountingTest {
     }
 
     @Test
+    void anAssumptionMayNotCountAnInfiniteSetEither() throws IOException {
+        Path module = Twins.module("M_proof", """
+                CONSTANT K; ASSUME K \\in Nat /\\ \\A k \\in 0..K : Cardinality({n \\in Nat : n > k}) >= 0
+                VARIABLE x; Invariant == x \\in Nat; THEOREM x = 0 /\\ [][x' = x + 1]_x => []Invariant""", folder);
+
+        assertThat(unproved(module)).containsExactly("an assumption can be evaluated");
+    }
+
+    @Test
+    void anInitialPredicateThatIsImpossibleByCountingProvesNothing() throws IOException {
+        Path module = Twins.module("M_proof", """
+                CONSTANT Node; ASSUME IsFiniteSet(Node); VARIABLES x, y, z
+                Big(q) == 3 * Cardinality(q) > 2 * Cardinality(Node)
+                TypeOK == x \\in SUBSET Node /\\ y \\in SUBSET Node /\\ z \\in SUBSET Node
+                Init == TypeOK /\\ Big(x) /\\ Big(y) /\\ Big(z) /\\ x \\cap y \\cap z = {}
+                Invariant == TypeOK /\\ x = {}
+                THEOREM Init /\\ [][UNCHANGED <<x, y, z>>]_<<x, y, z>> => []Invariant""", folder);
+
+        assertThat(unproved(module)).containsExactly("what is assumed is possible");
+    }
+
+    private static List<String> unproved(Path module) {
+        return new Prover().within(Duration.ofSeconds(1)).prove(module, List.of(), obligation -> { }).obligations().stream()
+                .filter(obligation -> obligation.verdict() != ProofVerdict.PROVED).map(ProofResult.Judged::name).toList();
+    }
+
+    @Test
     void aTheoremOfTheKernelDoesNotExcuseTheSizeOfAnInfiniteSet() throws IOException {
         Path module = Twins.module("M_proof", """
                 VARIABLE x; Invariant == x \\in Nat

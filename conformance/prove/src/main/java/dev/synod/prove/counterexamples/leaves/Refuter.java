@@ -55,7 +55,7 @@ public final class Refuter {
             return Optional.empty();
         }
         Supplier<Optional<Structures.Structure>> evaluated = () -> SmallValues.suit(leaf)
-                ? new SmallValues(structures, claim, leaf, spec).refutation() : Optional.empty();
+                ? SmallValues.refutation(structures, claim, leaf, spec) : Optional.empty();
         boolean counts = leaf.formulas().stream().anyMatch(formula -> leaf.expand(formula).has(Finiteness::isSize));
         Optional<Structures.Structure> found = counts ? structures.refuteWithLargeSets(claim).or(evaluated)
                 : evaluated.get().or(() -> structures.refute(claim));

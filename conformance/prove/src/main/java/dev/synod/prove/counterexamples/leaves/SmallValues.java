@@ -36,7 +36,7 @@ final class SmallValues {
     private final Set<String> variables = new LinkedHashSet<>();
     private int tried;
 
-    SmallValues(Structures structures, Claim claim, Leaf leaf, ResolvedSpec spec) {
+    private SmallValues(Structures structures, Claim claim, Leaf leaf, ResolvedSpec spec) {
         this.structures = structures;
         this.claim = claim;
         Set<String> all = new LinkedHashSet<>();
@@ -65,15 +65,19 @@ final class SmallValues {
     private static List<Value> values() {
         List<Value> all = new ArrayList<>(Stream.of(0, 1, 2, 3, 4, 5, -1, -2).map(number -> Value.of(number.longValue())).toList());
         List<List<Value>> lists = Stream.of(List.<Integer>of(), List.of(0), List.of(1), List.of(1, 2), List.of(2, 1), List.of(1, 1),
-                List.of(1, 2, 3)).map(list -> list.stream().map(number -> Value.of(number.longValue())).toList()).toList();
+                List.of(1, 2, 3), List.of(1, -1))
+                .map(list -> list.stream().map(number -> Value.of(number.longValue())).toList()).toList();
         lists.forEach(list -> all.add(Value.tup(list)));
         lists.stream().map(Set::copyOf).distinct().forEach(set -> all.add(Value.set(set)));
         all.addAll(List.of(Value.of(false), Value.of(true)));
         return List.copyOf(all);
     }
 
-    Optional<Structure> refutation() {
-        return refutation(Map.of());
+    /** Tries a claim, and then its instances: the evaluator cannot enumerate a bound such as {@code [Node -> Int]}. */
+    static Optional<Structure> refutation(Structures structures, Claim claim, Leaf leaf, ResolvedSpec spec) {
+        Stream<Claim> instances = structures.opened(claim).stream().filter(part -> part.names().size() > claim.names().size());
+        return Stream.concat(Stream.of(claim), instances)
+                .flatMap(each -> new SmallValues(structures, each, leaf, spec).refutation(Map.of()).stream()).findFirst();
     }
 
     private Optional<Structure> refutation(Map<String, Value> chosen) {
@@ -97,14 +101,15 @@ final class SmallValues {
         return Optional.empty();
     }
 
-    /** Returns the conjuncts of a fact that put a name into a set. */
+    /** Returns the conjuncts of a fact that put a name into a set, or say that it is a finite set. */
     private static Stream<Formula> bounds(Formula fact, String name) {
         if (!(fact instanceof Formula.Apply apply)) {
             return Stream.of();
         } else if (apply.operator() == Builtin.AND) {
             return apply.arguments().stream().flatMap(conjunct -> bounds(conjunct, name));
         }
-        boolean bounds = (apply.operator() == Builtin.IN || apply.operator() == Builtin.SUBSET_OF)
+        boolean finite = apply.operator().symbol().equals("IsFiniteSet") && apply.arguments().size() == 1;
+        boolean bounds = (finite || apply.operator() == Builtin.IN || apply.operator() == Builtin.SUBSET_OF)
                 && apply.arguments().get(0) instanceof Formula.Apply element && element.operator().symbol().equals(name);
         return bounds ? Stream.of(fact) : Stream.of();
     }

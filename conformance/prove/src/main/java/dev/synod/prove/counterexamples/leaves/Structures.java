@@ -95,7 +95,12 @@ public final class Structures {
     }
 
     private Optional<Structure> refute(Claim claim, List<int[]> sizes) {
-        return new Opening(specification).of(claim).stream().flatMap(part -> refuted(part, sizes).stream()).findFirst();
+        return opened(claim).stream().flatMap(part -> refuted(part, sizes).stream()).findFirst();
+    }
+
+    /** Returns the parts of a claim, with names for the universal variables of its goal. */
+    List<Claim> opened(Claim claim) {
+        return new Opening(specification).of(claim);
     }
 
     private Optional<Structure> refuted(Claim claim, List<int[]> sizes) {

@@ -95,15 +95,21 @@ final class Diagrams {
         boolean field = mapping.arg(0).is(Op.BOUND);
         census.grouped(census.sets(), set -> set).forEach((sort, sets) -> {
             Sort function = field ? sort : census.sorts().of(mapping.arg(0));
-            List<Term> targets = census.sets(field ? sort.part(mapping.arg(1).label().toString()) : function.result());
+            List<Term> targets = targets(field ? sort.part(mapping.arg(1).label().toString()) : function.result());
             if (!targets.isEmpty() && (field || function.domain().element().is(sort))) {
                 List<Term> images = sets.stream().filter(set -> !set.is(Op.RECORDS) && !set.is(Op.PRODUCT)).limit(MOST_IMAGES)
                         .map(set -> Terms.of(Op.IMAGE, set, mapping)).toList();
-                images.forEach(lemmas::constructed);
+                Stream.concat(images.stream(), targets.stream()).forEach(lemmas::constructed);
                 List<Term> named = elements.apply(census.elementOf(targets.get(0)), targets);
                 lemmas.regions(fitting(Stream.concat(images.stream(), targets.stream()), CIRCLES), named);
             }
         });
+    }
+
+    /** Returns the sets of a sort that have a size. An interval has one even if no formula counts it. */
+    private List<Term> targets(Sort element) {
+        List<Term> counted = census.sets(element);
+        return counted.isEmpty() ? census.parts(part -> part.is(Op.RANGE) && census.elementOf(part).is(element)) : counted;
     }
 
     /** A region has one witness, but a comparison of a size with 1 or 2 is about several elements. */
