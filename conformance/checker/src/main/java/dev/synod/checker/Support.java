@@ -113,9 +113,8 @@ final class Support {
 
     /** Returns an operator that a model uses and that passes a test. */
     static Optional<String> operator(Model model, Configuration configuration, Predicate<Definition.Source> test) {
-        // The placeholder that is the body of an operator in Java says nothing about the operator.
         return used(model, configuration).stream().map(Definition::source).filter(test)
-                .filter(source -> !source.builtIn() || !source.name().equals("Unspecified"))
+                .filter(source -> !ExternalInputs.isPlaceholder(source))
                 .map(source -> source.name() + " of module " + source.module()).sorted().findFirst();
     }
 

@@ -54,6 +54,11 @@ public final class ExternalInputs {
         return operator.builtIn() && ofEnvironment || readsFile(operator);
     }
 
+    /** Returns whether an operator is the placeholder that a bundled module has as the body of each operator in Java. */
+    public static boolean isPlaceholder(Definition.Source operator) {
+        return operator.builtIn() && operator.name().equals("Unspecified");
+    }
+
     /** Returns what has been read so far; empty if that cannot be listed. */
     public Optional<ReadInputs> read() {
         return listsVariables ? Optional.empty() : Optional.of(ReadInputs.of(fileHashes, variables));

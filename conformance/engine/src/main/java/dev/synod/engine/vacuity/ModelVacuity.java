@@ -88,7 +88,7 @@ public final class ModelVacuity implements VacuityAnalysis {
         } else {
             known.addAll(new InstanceAssumptions(model.engine(), source).gaps());
             failure = source.used.stream().map(Definition::source).filter(used -> used.builtIn() && WITH_FILES.contains(used.module()))
-                    .filter(used -> ExternalInputs.readsFile(used) || !ExternalInputs.isInput(used))
+                    .filter(used -> ExternalInputs.readsFile(used) || !ExternalInputs.isInput(used) && !ExternalInputs.isPlaceholder(used))
                     .findFirst().map(used -> "the model uses " + used.name() + " of module " + used.module());
         }
         model.behaviour().next().forEach(next -> known.addAll(UnusedActions.of(modules.root().spec(), source, next.expr())));

@@ -152,6 +152,12 @@ class ModelVacuityTest {
     }
 
     @Test
+    void aModelThatReadsTheEnvironmentIsAnalyzed() throws Exception {
+        String limit = "IO == INSTANCE IOUtils | N == IF \"SYNOD_UNSET\" \\in DOMAIN IO!IOEnv THEN 2 ELSE 9 | ";
+        assertFindings(COUNTER + limit + "Next == Step | P == x = N => s = \"busy\"", "INVARIANT P", "`x = N` is never true");
+    }
+
+    @Test
     void symmetryHidesNoWitness() throws Exception {
         assertFindings("""
                 CONSTANTS a, b

@@ -71,6 +71,10 @@ final class Reductions {
         if (found.warnings().stream().anyMatch(finding -> finding.kind() == FindingKind.CHECKED_WITHOUT_SYMMETRY)) {
             return Plan.NONE;
         }
+        // The engine rejects an event under a reduction only for the length of the queue, which is a fact about the reduced search.
+        if (found.notes().stream().anyMatch(note -> note.kind() == FindingKind.REJECTED_EVENT)) {
+            return Plan.NONE;
+        }
         if (review.lacksEngine()) {
             return withoutEngine(found);
         }
