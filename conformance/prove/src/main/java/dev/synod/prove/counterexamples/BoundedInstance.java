@@ -67,12 +67,13 @@ final class BoundedInstance {
      *
      * @param replaced   for a name, with parameters if it has some, the TLA+ expression that takes its place
      * @param predicates state predicates in TLA+, to which {@link #holds} refers by their positions
+     * @param units      further definitions in TLA+
      * @param behaviour  chooses the initial predicate and the next-state relation
      * @param limited    whether to stop evaluating after a few seconds, because intervals may be huge
      */
     BoundedInstance(ModuleSource source, Map<String, dev.synod.trace.Value> constants, Map<String, String> replaced,
-            List<String> predicates, Function<Engine, Behaviour> behaviour, boolean limited) {
-        StringBuilder definitions = new StringBuilder();
+            List<String> predicates, String units, Function<Engine, Behaviour> behaviour, boolean limited) {
+        StringBuilder definitions = new StringBuilder(units);
         Map<Overrides.Name, String> overridden = new LinkedHashMap<>();
         replaced.forEach((header, text) -> {
             String name = header.replaceFirst("\\(.*", "");

@@ -51,6 +51,7 @@ public final class Judge {
     private static final int ENUMERATED = 200;
     private static final int SMALL = 3;
     private static final int SHOWN_STEPS = 40;
+    private static final String BEHAVIOUR = "SynodProve_Behaviour";
 
     private final FlatModule specification;
     private final ModuleSource source;
@@ -170,20 +171,34 @@ public final class Judge {
 
     /** Returns the specification with a counterexample's constants, asked for some predicates. */
     BoundedInstance load(Candidate found, int naturals, List<String> asked) {
-        return load(found, naturals, asked, this::behaviour);
+        String init = ProofModule.name(induction.proof().init());
+        String next = induction.whole();
+        if (specification.isVisible(init) && specification.isVisible(next) && induction.proof().requires(next)) {
+            return load(found, naturals, asked, engine -> Behaviour.of(engine, Model.formula(engine, init), Model.formula(engine, next)));
+        }
+        String premise = ProofModule.name(ProofModule.behaviour(specification));
+        boolean named = specification.isVisible(premise);
+        String name = named ? premise : BEHAVIOUR;
+        String definition = named ? "" : BEHAVIOUR + " ==\n" + premise.indent(2);
+        return load(found, naturals, asked, definition, engine -> behaviour(engine, name));
     }
 
-    /** Returns the behaviour that the proof is about, by the names of its parts if they have names. */
-    private Behaviour behaviour(Engine engine) {
-        String init = ProofModule.name(induction.proof().init());
-        if (specification.isVisible(init) && specification.isVisible(induction.whole())) {
-            return Behaviour.of(engine, Model.formula(engine, init), Model.formula(engine, induction.whole()));
-        }
-        return Behaviour.of(engine, TemporalFormula.of(Model.formula(engine, "Spec"), engine, new Evaluator(engine)));
+    /** The engine takes one next-state relation: Next, or else the first. The second evaluator checks a step against all of them. */
+    private Behaviour behaviour(Engine engine, String name) {
+        Behaviour stated = Behaviour.of(engine, TemporalFormula.of(Model.formula(engine, name), engine, new Evaluator(engine)));
+        List<Behaviour> each = stated.next().stream().map(next -> new Behaviour(stated.initial(), List.of(next), null)).toList();
+        return each.stream().filter(one -> {
+            Definition relation = engine.definition(one.next().get(0).expr());
+            return relation != null && relation.name().equals(induction.whole());
+        }).findFirst().or(() -> each.stream().findFirst()).orElse(stated);
     }
 
     /** Returns the same with another behaviour. */
     BoundedInstance load(Candidate found, int naturals, List<String> asked, Function<Engine, Behaviour> behaviour) {
+        return load(found, naturals, asked, "", behaviour);
+    }
+
+    private BoundedInstance load(Candidate found, int naturals, List<String> asked, String units, Function<Engine, Behaviour> behaviour) {
         Map<String, Value> constants = new LinkedHashMap<>(found.constants());
         // Nobody has asked what the others are, so they may be anything.
         specification.resolved().constants().stream().filter(c -> c.arity() == 0)
@@ -201,7 +216,7 @@ public final class Judge {
             }
         });
         specification.replaced().forEach((name, by) -> replaced.put(applied(name, name), applied(name, by)));
-        return new BoundedInstance(source, constants, replaced, asked, behaviour, naturals > numbers(SMALL + 1));
+        return new BoundedInstance(source, constants, replaced, asked, units, behaviour, naturals > numbers(SMALL + 1));
     }
 
     /** Returns whether a step belongs to no action, so that it may be any of the specification's. */

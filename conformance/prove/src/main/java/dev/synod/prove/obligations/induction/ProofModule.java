@@ -152,8 +152,22 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
 
     /** Returns a module's theorems that a proof with any invariant leaves unproved. Hints for a given invariant are among them. */
     public static List<Theorem> besidesInvariance(FlatModule specification) {
-        return theorems(specification).stream().filter(theorem -> theorem.own() && !(theorem.statement() instanceof Formula.Apply claim
-                && claim.operator() == Builtin.IMPLIES && conjuncts(claim.arguments().get(1)).allMatch(f -> isApplied(f, Builtin.ALWAYS)))).toList();
+        return theorems(specification).stream().filter(theorem -> theorem.own() && !isInvariance(theorem)).toList();
+    }
+
+    /** Returns the {@code Spec} of the theorems {@code Spec => []P} in a module that {@link #of} accepts. */
+    public static Formula behaviour(FlatModule specification) {
+        return theorems(specification).stream().filter(ProofModule::isInvariance).findFirst().orElseThrow().statement().parts().get(0);
+    }
+
+    private static boolean isInvariance(Theorem theorem) {
+        return theorem.statement() instanceof Formula.Apply claim && claim.operator() == Builtin.IMPLIES
+                && conjuncts(claim.arguments().get(1)).allMatch(f -> isApplied(f, Builtin.ALWAYS));
+    }
+
+    /** Returns whether a named action is the next-state relation, or one of its conjuncts. */
+    public boolean requires(String action) {
+        return conjuncts(next).map(ProofModule::name).anyMatch(action::equals);
     }
 
     /** Returns the lemmas that the induction uses like assumptions. */
