@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -53,14 +52,14 @@ record InductivePart(Function<List<String>, Induction> inductions, String invari
         Induction induction = inductions.apply(conjuncts);
         ResolvedSpec spec = induction.specification().resolved();
         InvarianceClaim claim = InvarianceClaim.withLemmas(spec, spec.definition(invariant).orElseThrow());
-        Optional<Term> theorem = Terms.conjuncts(claim.leaf().goal()).stream().filter(each -> each.is(Op.IMPLIES)
-                && Terms.conjuncts(each.arg(1)).stream().allMatch(part -> part.is(Op.ALWAYS) && part.arg(0).level() == Level.STATE))
-                .findFirst();
-        if (theorem.isEmpty() || ImpureOperators.firstIn(claim.leaf().goal()).isPresent()) {
+        // A sequent or an instantiated theorem may have another premise than the specification, so the first one does not suffice.
+        List<Term> goals = Terms.conjuncts(claim.leaf().goal()).stream().filter(each -> each.is(Op.IMPLIES)
+                && Terms.conjuncts(each.arg(1)).stream().allMatch(part -> part.is(Op.ALWAYS) && part.arg(0).level().atMost(Level.STATE)))
+                .map(each -> Terms.of(Op.IMPLIES, List.of(each.arg(0), Terms.always(claim.invariant())))).distinct().toList();
+        if (goals.size() != 1 || ImpureOperators.firstIn(claim.leaf().goal()).isPresent()) {
             return List.copyOf(conjuncts);
         }
-        Term goal = Terms.of(Op.IMPLIES, List.of(theorem.get().arg(0), Terms.always(claim.invariant())));
-        LeafProof proof = new LeafProof(claim.leaf().showing(goal));
+        LeafProof proof = new LeafProof(claim.leaf().showing(goals.get(0)));
         Proposal proposal = Proposal.of(claim.invariant(), induction, invariant)
                 .observing(ObservedKinds.of(reached.stream().limit(OBSERVED_STATES).toList()), Set.of());
         List<String> names = induction.proof().conjuncts().stream().map(ProofModule.Conjunct::name).toList();

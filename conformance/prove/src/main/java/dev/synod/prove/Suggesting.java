@@ -1,6 +1,5 @@
 package dev.synod.prove;
 
-import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.Value;
 import dev.synod.files.OutputFile;
 import dev.synod.files.TemporaryFiles;
@@ -12,7 +11,6 @@ import dev.synod.prove.inference.ReachableStates;
 import dev.synod.prove.instance.FalseInvariant;
 import dev.synod.prove.instance.Instances;
 import dev.synod.prove.instance.Kinds;
-import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.instance.Sample;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.obligations.ConstantLemmas;
@@ -91,6 +89,8 @@ final class Suggesting {
     private List<ProofModule.Theorem> others = List.of();
     /** Whether there is a counterexample that no candidate excludes. */
     private boolean stuck;
+    /** Whether a given conjunct or a property is false in a sampled state. */
+    private boolean falsified;
     private int unprovable;
 
     Suggesting(FlatModule specification, Path module, List<Path> library, Duration limit, Consumer<String> why,
@@ -115,7 +115,7 @@ final class Suggesting {
             ProofModule proof = ProofModule.of(specification, invariant);
             // An invariant of one conjunct has the name of the whole, which the suggested definition must not use.
             given = proof.without(without).conjuncts().stream().map(conjunct -> ProofModule.name(conjunct.formula())).toList();
-            others = proof.others();
+            others = Stream.concat(proof.others().stream(), proof.lemmas().stream()).toList();
         } else {
             others = ProofModule.besidesInvariance(specification);
         }
@@ -140,11 +140,12 @@ final class Suggesting {
         BiPredicate<String, Value> admissible = obstacle.isPresent() ? (constant, value) -> true : Kinds.admissible(alone);
         properties = names(alone.proof().properties());
         write(file, Stream.concat(given.stream(), properties.stream()).toList());
-        ResolvedSpec spec = FlatModule.read(file, folders, Map.of()).resolved();
+        FlatModule flat = FlatModule.read(file, folders, Map.of());
+        ResolvedSpec spec = flat.resolved();
         List<Expr> formulas = new ArrayList<>(Exprs.conjuncts(spec.definition(NAME).orElseThrow().body()));
         List<String> texts = Stream.concat(given.stream(), properties.stream()).toList();
         List<Lemma> stated = IntStream.range(0, texts.size()).mapToObj(i -> Lemma.Stated.of(texts.get(i), formulas.get(i), spec)).toList();
-        Expr behaviour = SafetyClaim.of(spec).stream().map(SafetyClaim::behaviour).findFirst().orElseThrow(this::noInstance);
+        Expr behaviour = ReachableStates.behaviour(flat).orElseThrow(this::noInstance);
         formulas.add(behaviour);
         Supplier<Instances> instances = () -> new Instances(spec, behaviour, admissible);
         ReachableStates reachable = new ReachableStates(spec, behaviour);
@@ -154,13 +155,14 @@ final class Suggesting {
             throw noInstance();
         }
         List<Expr> goals = formulas.subList(0, stated.size());
-        Optional<Expr> violated = Deadline.within(limit.dividedBy(2), () -> reached.stream()
-                .flatMap(sample -> goals.stream().filter(goal -> BoolValue.FALSE.equals(sample.value(goal)))).findFirst(), Optional.empty());
+        Optional<Sample> violated = Deadline.within(limit.dividedBy(2), () -> reachable.refutation(goals), Optional.empty());
         List<Lemma> circular = IntStream.range(given.size(), stated.size()).filter(i -> uses(goals.get(i), invariant)).mapToObj(stated::get)
                 .toList();
         if (violated.isPresent()) {
-            List<String> path = new FalseInvariant(spec, List.of(violated.get())).search(instances.get(), module, folders, limit);
-            (path.isEmpty() ? List.of(texts.get(goals.indexOf(violated.get())) + " is false in a sampled state") : path).forEach(why);
+            falsified = true;
+            FalseInvariant wrong = new FalseInvariant(spec, goals);
+            List<String> path = wrong.search(instances.get(), module, folders, limit);
+            (path.isEmpty() ? wrong.retrace(violated.get(), reached, limit) : path).forEach(why);
             return new Suggestion(List.of(), 0, 0, given, counterexample(file, texts.stream().distinct().toList()), false, unchecked());
         }
         Inference inference = budget.until(limit.multipliedBy(SEARCH), () -> {
@@ -234,7 +236,7 @@ final class Suggesting {
 
     private Optional<Counterexample> counterexample(Path file, List<String> conjuncts) {
         return budget.until(limit.multipliedBy(WHOLE + 1), () -> failed(file, conjuncts, Effort.EXPLANATION).filter(Judgement::isRefuted)
-                .flatMap(Judgement::against).map(step -> named(Counterexample.of(step), conjuncts)), Optional.empty());
+                .flatMap(Judgement::against).map(step -> named(step, conjuncts)), Optional.empty());
     }
 
     private static List<String> conjuncts(Inference inference) {
@@ -282,6 +284,7 @@ final class Suggesting {
             Optional<Candidate> found = failed.against().filter(step -> failed.isRefuted());
             if (found.isPresent() && !inference.record(goal, found.get()) || stuck) {
                 stuck = true;
+                falsified = inference.violation().isPresent();
                 return inference.violation()
                         .or(() -> Optional.of("The proof needs a conjunct that is not among the candidates. Add one, and run --suggest again"));
             } else if (failed.isUndecided() && obstacle.isEmpty() && Deadline.unlimited(() -> confirmation(file, texts).succeeds())) {
@@ -293,9 +296,13 @@ final class Suggesting {
         }
     }
 
-    private static Counterexample named(Counterexample step, List<String> conjuncts) {
+    private Counterexample named(Candidate step, List<String> conjuncts) {
+        // The solver's instance may be too small to show the violation, and then its advice is to add a conjunct.
+        boolean misleading = falsified && !step.reachablyFalse() && !step.before().isEmpty();
+        String reached = misleading ? "No further conjunct can help, because a reachable state violates the invariant or a property"
+                : named(step.reached(), conjuncts);
         return new Counterexample(step.constants(), step.before(), step.action(), step.arguments(), step.after(),
-                named(step.goal(), conjuncts), step.undefined(), step.confirmed(), named(step.reached(), conjuncts));
+                named(step.goal(), conjuncts), step.undefined(), step.confirmed(), reached);
     }
 
     /** Replaces the names of the temporary module by the conjuncts. */

@@ -51,7 +51,7 @@ class SuggestionTest {
         Suggestion found = suggest(election(ONCE, ""));
 
         assertThat(found.proved()).as(found.toString()).isTrue();
-        assertThat(found.conjuncts()).hasSizeLessThan(6).anyMatch(text -> text.contains(" \\in Quorum : \\A "));
+        assertThat(found.conjuncts()).hasSizeLessThan(6).anyMatch(text -> text.matches(".*\\\\E \\w+ \\\\in Quorum : \\\\A .*"));
         String invariant = found.invariant().stream().collect(Collectors.joining("\n  /\\ ", "Invariant ==\n  /\\ ", ""));
         assertThat(new Prover().prove(election(ONCE, invariant), List.of(), each -> { }).verdict()).isEqualTo(ProofVerdict.PROVED);
     }
@@ -72,6 +72,61 @@ class SuggestionTest {
         assertThat(found.proved()).isFalse();
         assertThat(found.open().orElseThrow().reached()).contains("OneChair is false in a reachable state");
         assertThat(why).anyMatch(line -> line.contains(". Win(")).noneMatch(line -> line.contains("--time-limit"));
+    }
+
+    @Test
+    @Tag("sweep")
+    void showsThePathToAViolationThatNeedsFourMembers() throws IOException {
+        List<String> why = new ArrayList<>();
+        Suggestion found = new Prover().within(Duration.ofSeconds(3)).suggest(module("M", """
+                CONSTANT Member
+                VARIABLES voted, won
+                Vote(m) == voted' = voted \\cup {m} /\\ UNCHANGED won
+                Win == \\E a \\in voted : \\E b \\in voted \\ {a} : \\E c \\in voted \\ {a, b} : voted # {a, b, c}
+                Count == won' = [now |-> Win, before |-> won.now] /\\ UNCHANGED voted
+                Spec == voted = {} /\\ won = [now |-> FALSE, before |-> FALSE] /\\ [][Count \\/ \\E m \\in Member : Vote(m)]_<<voted, won>>
+                Safe == ~won.before
+                THEOREM Spec => []Safe
+                """), List.of(), why::add);
+
+        assertThat(why).anyMatch(line -> line.contains("Safe is false in a reachable state")).anyMatch(line -> line.contains("4. Vote("));
+        assertThat(found.open().orElseThrow().reached()).startsWith("No further conjunct can help");
+    }
+
+    @Test
+    @Tag("sweep")
+    void leavesALemmaAboutOneStepUnchecked() throws IOException {
+        Suggestion found = suggest(module("M", """
+                EXTENDS Naturals
+                VARIABLE x
+                Next == x' = x + 1
+                Safe == x >= 0
+                Invariant == Safe /\\ TRUE
+                THEOREM x = 0 /\\ [][Next]_x => []Safe
+                THEOREM Step == Invariant /\\ Next => Safe'
+                """));
+
+        assertThat(found.unchecked()).containsExactly("Step");
+    }
+
+    @Test
+    @Tag("sweep")
+    void takesNoSpecificationFromATheoremOfAnotherForm() throws IOException {
+        List<String> conjectures = new ArrayList<>();
+        Suggestion found = new Prover().suggest(module("M", """
+                EXTENDS Naturals
+                VARIABLES c, d, n
+                Init == c = FALSE /\\ d = FALSE /\\ n = 0
+                Next == c' = d /\\ d' = (n = 1000000) /\\ n' = n + 1
+                TypeOK == c \\in BOOLEAN /\\ d \\in BOOLEAN /\\ n \\in Nat
+                Invariant == TypeOK /\\ ~c
+                THEOREM Init /\\ [][c' = TRUE /\\ UNCHANGED <<d, n>>]_<<c, d, n>> => []TypeOK /\\ <>TypeOK
+                THEOREM ASSUME Init /\\ [][FALSE]_<<c, d, n>> PROVE []TypeOK
+                THEOREM Init /\\ [][Next]_<<c, d, n>> => [](~c)
+                """), List.of(), line -> { }, conjectures::add);
+
+        assertThat(found.proved()).isFalse();
+        assertThat(conjectures).containsExactly("~d");
     }
 
     private Path module(String name, String units) throws IOException {

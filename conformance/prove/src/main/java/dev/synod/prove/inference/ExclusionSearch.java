@@ -112,7 +112,7 @@ public final class ExclusionSearch {
             }
             List<SafetyClaim> claims = SafetyClaim.of(spec);
             claims.forEach(claim -> claim.properties().forEach(each -> goal(ProofModule.name(flat.formula(each)), each, spec)));
-            Expr behaviour = claims.isEmpty() ? new Expr.Op(Builtin.FALSE, List.of(), Position.NONE) : claims.get(0).behaviour();
+            Expr behaviour = ReachableStates.behaviour(flat).orElse(new Expr.Op(Builtin.FALSE, List.of(), Position.NONE));
             formulas.add(behaviour);
             reachable = new ReachableStates(spec, behaviour);
             reachable.sample(new Instances(spec, behaviour, (constant, value) -> true), module, library, SHARE_OF_STATES,

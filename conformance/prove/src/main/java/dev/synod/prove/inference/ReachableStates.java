@@ -3,12 +3,16 @@ package dev.synod.prove.inference;
 import dev.synod.engine.State;
 import dev.synod.engine.model.PlainValues;
 import dev.synod.engine.value.Atoms;
+import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.Value;
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.instance.FiniteInstance;
 import dev.synod.prove.instance.Instances;
+import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.instance.Sample;
 import dev.synod.prove.instance.Walks;
 import dev.synod.prove.logic.Deadline;
+import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.nio.file.Path;
@@ -63,6 +67,21 @@ public final class ReachableStates {
     public ReachableStates(ResolvedSpec spec, Expr behaviour) {
         this.spec = spec;
         this.behaviour = behaviour;
+    }
+
+    /** Returns the specification that the induction in a module is about. Theorems of other forms may be about other ones. */
+    public static Optional<Expr> behaviour(FlatModule module) {
+        String premise = ProofModule.name(ProofModule.behaviour(module));
+        return SafetyClaim.of(module.resolved()).stream().map(SafetyClaim::behaviour)
+                .filter(each -> ProofModule.name(module.formula(each)).equals(premise)).findFirst();
+    }
+
+    /** Returns a state in which one of some predicates is false, and not merely undefined. */
+    public Optional<Sample> refutation(List<Expr> predicates) {
+        return all.stream().filter(sample -> {
+            Deadline.checkNow();
+            return predicates.stream().anyMatch(predicate -> BoolValue.FALSE.equals(sample.value(predicate)));
+        }).findFirst();
     }
 
     /**

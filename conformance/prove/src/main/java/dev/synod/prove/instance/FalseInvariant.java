@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -45,8 +46,8 @@ public final class FalseInvariant {
         Set<Map<String, Value>> searched = new HashSet<>();
         for (Supplier<List<FiniteInstance>> source : sources) {
             List<Sample> path = Deadline.within(limit.dividedBy(sources.size()), () -> source.get().stream()
-                    .filter(instance -> searched.add(instance.constants())).map(this::path).filter(found -> !found.isEmpty()).findFirst()
-                    .orElse(List.of()), List.of());
+                    .filter(instance -> searched.add(instance.constants())).map(instance -> path(instance, any -> true, STATES))
+                    .filter(found -> !found.isEmpty()).findFirst().orElse(List.of()), List.of());
             if (!path.isEmpty()) {
                 return Deadline.unlimited(() -> report(path));
             }
@@ -54,11 +55,21 @@ public final class FalseInvariant {
         return List.of();
     }
 
-    private List<Sample> path(FiniteInstance instance) {
+    /** Reports a violation that was sampled, with a path through the sampled states if one is found in time. */
+    public List<String> retrace(Sample violation, List<Sample> sampled, Duration limit) {
+        Set<Sample> known = new HashSet<>(sampled);
+        List<Sample> path = Deadline.within(limit, () -> path(violation.instance(), known::contains, Integer.MAX_VALUE), List.of());
+        if (path.isEmpty()) {
+            return List.of(text(violated(predicates, violation).orElseThrow()) + " is false in a reachable state: " + violation.describe());
+        }
+        return Deadline.unlimited(() -> report(path));
+    }
+
+    private List<Sample> path(FiniteInstance instance, Predicate<Sample> allowed, int states) {
         return new BreadthFirst<>(instance.initialStates().stream().map(state -> new Sample(instance, state)).toList()).find(at -> {
             Deadline.checkNow();
             return violated(predicates, at).isPresent();
-        }, Sample::successors, STATES).orElse(List.of());
+        }, at -> at.successors().stream().filter(allowed).toList(), states).orElse(List.of());
     }
 
     private static Optional<Expr> violated(List<Expr> formulas, Sample sample) {
