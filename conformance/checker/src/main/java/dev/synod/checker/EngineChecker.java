@@ -4,7 +4,6 @@ import dev.synod.bridge.Libraries;
 import dev.synod.engine.Engine;
 import dev.synod.engine.State;
 import dev.synod.engine.Variable;
-import dev.synod.engine.library.ExternalInputs;
 import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelLoader;
@@ -142,11 +141,8 @@ public final class EngineChecker implements EngineRunner {
         Model model;
         try {
             model = ModelLoader.load(source, configuration, folder(run));
-            Optional<String> impure = confined ? Support.impureOperator(model, configuration) : Optional.empty();
-            Optional<String> input = confined ? Support.operator(model, configuration, ExternalInputs::isInput)
-                    .or(() -> impure) : Optional.empty();
-            if (input.isPresent()) {
-                throw new Declined("the model uses " + input.get() + ", which is not run here");
+            if (confined) {
+                Support.requirePure(model, configuration);
             }
             Support.require(run, source, model, configuration);
         } catch (Declined | RuntimeException e) {

@@ -105,6 +105,14 @@ final class Support {
         }
     }
 
+    /** Declines a model that reads files or the environment, or has side effects or random values. */
+    static void requirePure(Model model, Configuration configuration) throws Declined {
+        Optional<String> used = operator(model, configuration, ExternalInputs::isInput).or(() -> impureOperator(model, configuration));
+        if (used.isPresent()) {
+            throw new Declined("the model uses " + used.get() + ", which is not run here");
+        }
+    }
+
     /** Returns an operator with side effects or random values, which only TLC evaluates. Merely extending its module does not count. */
     static Optional<String> impureOperator(Model model, Configuration configuration) {
         return operator(model, configuration, source -> IMPURE_MODULES.contains(source.module()) && !ExternalInputs.isInput(source)
@@ -112,7 +120,7 @@ final class Support {
     }
 
     /** Returns an operator that a model uses and that passes a test. */
-    static Optional<String> operator(Model model, Configuration configuration, Predicate<Definition.Source> test) {
+    private static Optional<String> operator(Model model, Configuration configuration, Predicate<Definition.Source> test) {
         return used(model, configuration).stream().map(Definition::source).filter(test)
                 .filter(source -> !ExternalInputs.isPlaceholder(source))
                 .map(source -> source.name() + " of module " + source.module()).sorted().findFirst();
@@ -124,7 +132,7 @@ final class Support {
     }
 
     /** Returns the definitions that the configuration and the assumptions use. */
-    static Set<Definition> used(Model model, Configuration configuration) {
+    private static Set<Definition> used(Model model, Configuration configuration) {
         Set<Definition> used = assumed(model);
         configuration.names().values().stream().flatMap(List::stream).flatMap(name -> model.engine().spec().definition(name).stream())
                 .filter(used::add).forEach(definition -> Exprs.reach(definition.body(), used, part -> { }));
