@@ -4,6 +4,7 @@ import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.model.Plan;
+import dev.synod.engine.model.SymmetricFormulas;
 import dev.synod.engine.search.SearchResult;
 import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.EvalException;
@@ -125,7 +126,10 @@ final class Results {
                     List.of(), details);
             case ASSUMPTION, ASSERTION, UNKNOWN -> failed(Objects.requireNonNull(found.failure()), behaviour, details);
         };
-        return new RunResult(result, List.copyOf(warnings), List.copyOf(notes), model.engine().inputs().read(), reached);
+        // A resumed search has not seen the choices before its checkpoint.
+        boolean symmetric = result instanceof CheckResult.Success && run.checkpoints().isEmpty()
+                && SymmetricFormulas.justifySearch(model, configuration);
+        return new RunResult(result, List.copyOf(warnings), List.copyOf(notes), model.engine().inputs().read(), reached, symmetric);
     }
 
     private CheckResult complete(RunDetails details) {

@@ -8,13 +8,13 @@ import dev.synod.engine.trace.SetProxy;
 import dev.synod.engine.trace.TableProxy;
 import dev.synod.engine.trace.Untraceable;
 import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.DeepRecursion;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.LazyFunction;
 import dev.synod.engine.value.LimitException;
-import dev.synod.engine.value.Release;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.TupleValue;
@@ -62,15 +62,15 @@ final class Binders {
                 Term set = unit.set(range, bind.position(), scope, mode);
                 Pattern pattern = unit.pattern(range.symbols(), range.tuple(), scope);
                 Term body = unit.term(bind.body(), pattern.scope(), mode);
-                Release release = unit.globals.atoms.release();
+                Atoms atoms = unit.globals.atoms;
                 if (unit.traced) {
                     TracedTerms.Lazy narrowed = narrowed(set, pattern, body, parameters(bind, scope, mode));
                     yield bind.binder() == Binder.CHOOSE
-                            ? f -> Choosing.choose(f, SetValue.cast(narrowed.eval(f)), pattern, body, bind.position(), release)
+                            ? f -> Choosing.choose(f, SetValue.cast(narrowed.eval(f)), pattern, body, bind.position(), atoms)
                             : tracedFilter(range.symbols().get(0).name(), narrowed, pattern, body);
                 }
                 yield bind.binder() == Binder.CHOOSE
-                        ? f -> Choosing.choose(f, SetValue.cast(set.eval(f)), pattern, body, bind.position(), release)
+                        ? f -> Choosing.choose(f, SetValue.cast(set.eval(f)), pattern, body, bind.position(), atoms)
                         : filter(range.symbols().get(0).name(), set, pattern, body);
             }
             case TEMPORAL_EXISTS, TEMPORAL_FOR_ALL -> Term.failing("a temporal formula has no value in a state or step", bind.position());

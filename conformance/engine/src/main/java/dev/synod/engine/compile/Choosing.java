@@ -1,6 +1,7 @@
 package dev.synod.engine.compile;
 
 import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.Order;
 import dev.synod.engine.value.OrderedSearch;
@@ -28,14 +29,15 @@ final class Choosing {
     private Choosing() {
     }
 
-    static Value choose(Frame f, SetValue set, Unit.Pattern pattern, Term body, Position at, Release release) {
+    static Value choose(Frame f, SetValue set, Unit.Pattern pattern, Term body, Position at, Atoms atoms) {
         Predicate<Value> holds = element -> {
             f.watch.tick();
             pattern.bind(f, element);
             return body.test(f);
         };
         try {
-            Value chosen = stopsAtFirst(f.watch, set) ? first(set, holds) : least(f, set, holds, at, release);
+            boolean stops = stopsAtFirst(f.watch, set) && !atoms.modelValueOrder().needsCandidates(set);
+            Value chosen = stops ? first(set, holds) : least(f, set, holds, at, atoms);
             if (chosen == null) {
                 throw new EvalException.Undefined("no element of " + ValueText.brief(set) + " satisfies the condition of CHOOSE");
             }
@@ -60,7 +62,7 @@ final class Choosing {
     }
 
     /** An element for which the condition fails counts as a candidate: TLC would fail there unless it has chosen before. */
-    private static @Nullable Value least(Frame f, SetValue set, Predicate<Value> holds, Position at, Release release) {
+    private static @Nullable Value least(Frame f, SetValue set, Predicate<Value> holds, Position at, Atoms atoms) {
         List<Value> candidates = new ArrayList<>();
         Map<Value, EvalException> failures = new HashMap<>(0);
         set.forEach(element -> {
@@ -76,6 +78,8 @@ final class Choosing {
         if (candidates.isEmpty()) {
             return null;
         }
+        atoms.modelValueOrder().noteChoice(candidates);
+        Release release = atoms.release();
         Order order = release.order();
         Value chosen = Collections.min(candidates, order);
         if (order.hasGuessed()) {

@@ -302,6 +302,7 @@ final class Names {
             }
             Order order = atoms.release().order();
             List<Value> sorted = order.sort(set);
+            atoms.modelValueOrder().noteChoice(sorted);
             atoms.release().compare(order, sorted, other -> other.sort(set));
             return sorted;
         }

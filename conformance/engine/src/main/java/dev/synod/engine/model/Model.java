@@ -55,6 +55,9 @@ public record Model(Engine engine, Behaviour behaviour, Actions actions, List<Ch
 
     /** Looks up what a configuration names. */
     static Model of(Engine engine, Configuration configuration) {
+        if (configuration.name(Keyword.SYMMETRY) != null) {
+            engine.atoms().modelValueOrder().watch();
+        }
         Evaluator evaluator = new Evaluator(engine);
         Function<Keyword, List<Expr>> named = keyword -> configuration.names(keyword).stream().map(name -> formula(engine, name)).toList();
         List<Item> initial = new ArrayList<>(named.apply(Keyword.INIT).stream().map(expr -> new Item(expr, engine.top())).toList());

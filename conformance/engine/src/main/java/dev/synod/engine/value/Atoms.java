@@ -12,6 +12,7 @@ public final class Atoms {
     private final Map<String, Atom> strings = new ConcurrentHashMap<>();
     private final Map<String, Atom> models = new ConcurrentHashMap<>();
     private final Release release;
+    private final ModelValueOrder modelValueOrder = new ModelValueOrder();
 
     /** Ranks the words in this order. */
     public Atoms(Iterable<String> words) {
@@ -38,6 +39,11 @@ public final class Atoms {
     /** Returns the release that decides the order of other values. */
     public Release release() {
         return release;
+    }
+
+    /** Returns the record of whether the order of the model values has mattered. */
+    public ModelValueOrder modelValueOrder() {
+        return modelValueOrder;
     }
 
     /** Returns a model value. */

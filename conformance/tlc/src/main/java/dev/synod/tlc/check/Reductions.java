@@ -82,7 +82,8 @@ final class Reductions {
         if (view == ModelFacts.View.COMPLETE) {
             used.remove(Keyword.VIEW);
         }
-        Plan plan = used.isEmpty() ? Plan.NONE : judge(found, timeLimit);
+        boolean valid = used.isEmpty() || found.symmetric() && !used.contains(Keyword.VIEW);
+        Plan plan = valid ? Plan.NONE : judge(found, timeLimit);
         if (view != ModelFacts.View.REDUCING_WITH_LEVEL || !plan.dropped().contains(Keyword.VIEW)) {
             return plan;
         }
