@@ -1,7 +1,9 @@
 package tlc2.value.impl;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
+import java.util.List;
 import tla2sany.parser.SyntaxTreeNode;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.FormalParamNode;
@@ -9,6 +11,7 @@ import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tlc2.module.Bags;
 import tlc2.module.Sequences;
+import tlc2.tool.AbstractChecker;
 import tlc2.tool.EvalControl;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
@@ -234,6 +237,17 @@ public final class Symptoms {
 
     /** Returns true: no release of TLC looks for a fair behavior. */
     public static boolean vacuousLiveness() {
+        return true;
+    }
+
+    /** Returns whether TLC has the fields that the repair uses. It changes nothing in a search that does not drop its first error. */
+    public static boolean errorAfterExit() {
+        List<String> fields = Arrays.stream(AbstractChecker.class.getDeclaredFields()).map(Field::getName).toList();
+        return fields.containsAll(List.of("done", "errState", "errorCode"));
+    }
+
+    /** Returns true: TLC has this fault exactly if it has the call that the repair replaces. */
+    public static boolean simulatedErrorAfterExit() {
         return true;
     }
 }

@@ -73,7 +73,7 @@ final class Patcher extends ClassVisitor {
         }
         MethodVisitor body = super.visitMethod(access, name, descriptor, signature, exceptions);
         for (Change change : changes) {
-            if (change instanceof Redirect redirect && redirect.method().equals(name)) {
+            if (change instanceof Redirect redirect && redirect.edits(name)) {
                 body = redirecting(redirect, body);
             } else if (change instanceof Prologue prologue && prologue.method().equals(name) && prologue.descriptor().equals(descriptor)) {
                 applied.add(prologue);

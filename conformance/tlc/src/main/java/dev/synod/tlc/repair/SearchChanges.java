@@ -6,6 +6,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class SearchChanges {
     static final String STEPS = "tlc2/tool/repair/RepairedSteps";
+    static final String EXIT = "tlc2/tool/repair/RepairedExit";
     static final String LIVENESS = "tlc2/tool/liveness/RepairedLiveness";
 
     private static final String TOOL = "tlc2/tool/impl/Tool";
@@ -74,5 +75,16 @@ final class SearchChanges {
     static Change vacuousLiveness() {
         return new Redirect(LIVE + "LiveCheck", "finalCheck", "check0", "(Ltlc2/tool/ITool;Z)I", LIVE + "LiveCheck", LIVENESS,
                 "finalCheck");
+    }
+
+    static Change errorAfterExit() {
+        return new Patch("tlc2/tool/AbstractChecker", "setErrState", "(Ltlc2/tool/TLCState;Ltlc2/tool/TLCState;ZI)Z", false, false, EXIT,
+                "admitFirstError");
+    }
+
+    /** The method with these calls differs between the versions of TLC. */
+    static Change simulatedErrorAfterExit() {
+        return new Redirect("tlc2/tool/SimulationWorker", Redirect.ANY_METHOD, "put", "(Ljava/lang/Object;)V",
+                "java/util/concurrent/BlockingQueue", EXIT, "deliver");
     }
 }

@@ -96,7 +96,11 @@ public enum TlcFault {
     /** Liveness properties pass without a warning when no behavior is fair. */
     VACUOUS_LIVENESS("found by this project", SearchChanges.vacuousLiveness()),
     /** Fingerprints and states on disk keep only the lower byte of each character of a string. */
-    TRUNCATED_CHARACTERS("found by this project", SearchChanges.truncatedCharacters());
+    TRUNCATED_CHARACTERS("found by this project", SearchChanges.truncatedCharacters()),
+    /** A search drops an error that it finds after the model has asked for the exit, and reports success. */
+    ERROR_AFTER_EXIT("found by this project", SearchChanges.errorAfterExit()),
+    /** A simulation drops such an error too. */
+    SIMULATED_ERROR_AFTER_EXIT("found by this project", SearchChanges.simulatedErrorAfterExit());
 
     private final String upstream;
     private final List<Change> patches;

@@ -2,6 +2,12 @@ package dev.synod.tlc.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.tlc.ModelRun;
+import dev.synod.tlc.Search;
+import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.process.Tlc;
+import dev.synod.tlc.result.CheckResult;
+import dev.synod.tlc.result.ProgressListener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +24,10 @@ class SearchRepairsTest {
     private static final String SAFETY = "INIT Init NEXT Next CHECK_DEADLOCK FALSE\n";
     private static final String LIVENESS = "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE\n";
     private static final String START = "Init == x = 0 /\\ y = 0\n";
+    private static final String EXITING = START + """
+            Next == TLCSet("exit", x = %d) /\\ %s /\\ x' = (x + 1) %% 4 /\\ y' = y
+            Inv == %s
+            """;
 
     @TempDir
     private Path folder;
@@ -111,5 +121,28 @@ class SearchRepairsTest {
                 Spec == Init /\\ [][Next]_vars
                 Live == <>[](y = 0)
                 """, LIVENESS).kind()).isEqualTo(ResultKind.SUCCESS);
+    }
+
+    @Tag("sweep")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SAFETY_FAILURE   | 1 | x < 5 | x < 2
+            EVALUATION_ERROR | 1 | x < 5 | <<TRUE, TRUE>>[x + 1]
+            DEADLOCK_FAILURE | 1 | x < 1 | x < 9
+            LIMIT_REACHED    | 1 | x < 5 | x < 9
+            SUCCESS          | 7 | x < 5 | x < 9
+            """)
+    void anExitHidesNoError(ResultKind kind, int exit, String guard, String invariant) throws IOException, InterruptedException {
+        assertThat(outcome(EXITING.formatted(exit, guard, invariant), "INIT Init NEXT Next INVARIANT Inv").kind()).isEqualTo(kind);
+    }
+
+    @Tag("sweep")
+    @Test
+    void anExitHidesNoViolationInASimulation() throws IOException, InterruptedException {
+        SmallModels.write(folder, EXITING.formatted(1, "x < 5", "x < 2"), "INIT Init NEXT Next INVARIANT Inv");
+        ModelRun run = ModelRun.of(folder.resolve("M.tla"), folder.resolve("M.cfg")).search(new Search.Simulation(5, 10, 1)).build();
+
+        assertThat(new Tlc(TlaTools.bundled()).run(run, folder.resolve("log"), ProgressListener.NONE))
+                .isInstanceOf(CheckResult.SafetyViolation.class);
     }
 }
