@@ -139,12 +139,15 @@ public final class EngineChecker implements EngineRunner {
                 run.deadlock() ? text : ConfigParser.parse(text).without("CHECK_DEADLOCK").text() + "CHECK_DEADLOCK FALSE\n");
         ModuleSource source = ModuleSource.of(run.module(), run.library());
         Model model;
+        SearchFacts facts;
         try {
             model = ModelLoader.load(source, configuration, folder(run));
             if (confined) {
                 Support.requirePure(model, configuration);
             }
             Support.require(run, source, model, configuration);
+            facts = SearchFacts.of(run, model);
+            Support.requireSettings(facts, model);
         } catch (Declined | RuntimeException e) {
             Optional<RunResult> invalid = InputErrors.of(run, source, configuration, log);
             if (invalid.isEmpty()) {
@@ -152,12 +155,13 @@ public final class EngineChecker implements EngineRunner {
             }
             return invalid.get();
         }
-        OwnLimit limit = new OwnLimit(run, model, configuration);
+        OwnLimit limit = new OwnLimit(run, model, configuration, facts);
         SearchListener listener = new SearchListener(progress, initialStates, limit);
-        boolean readsLog = Support.readsFile(model, configuration);
-        boolean needsDeepest = readsLog && configuration.name(Configuration.Keyword.POSTCONDITION) != null;
-        SearchOptions options = options(run, Objects.requireNonNull(log.getParent()), listener,
-                needsDeepest ? listener::found : SearchOptions.NO_LISTENER);
+        Optional<Rejection> rejection = Support.readsFile(model, configuration) ? Optional.of(new Rejection(model)) : Optional.empty();
+        boolean hasPostcondition = configuration.name(Configuration.Keyword.POSTCONDITION) != null;
+        Consumer<State> observer = rejection.filter(ofLog -> run.search() instanceof Search.Exhaustive)
+                .flatMap(ofLog -> ofLog.observer(listener, hasPostcondition)).orElse(SearchOptions.NO_LISTENER);
+        SearchOptions options = options(run, Objects.requireNonNull(log.getParent()), listener, observer);
         if (run.checkpoints().isPresent()) {
             options = options.with(saving(run.checkpoints().get()));
         }
@@ -173,18 +177,21 @@ public final class EngineChecker implements EngineRunner {
             Support.requireBehaviours(model, found);
         }
         Optional<String> doubt = mayBeMissed ? Optional.of(found.reason()) : objection(run, configuration, model, found);
+        Optional<Results.FalsePostcondition> postcondition = falsePostcondition(facts, configuration, model, found);
+        facts.addAnomaliesTo(found.anomalies());
         Results results = new Results(model, configuration, found);
         doubt.ifPresent(why -> results.doubt((confined ? "TLC was not run" : "TLC did not find this failure") + ", and " + why));
         listener.reached().ifPresent(results::keep);
         if (limit.wasReached()) {
             results.endByModel();
         }
-        Optional<String> postcondition = falsePostcondition(run, configuration, model, found);
-        postcondition.ifPresent(results::failPostcondition);
-        if (readsLog && postcondition.isPresent()) {
-            Rejection.in(listener.deepest(), found.depth(), model).ifPresent(results::note);
-        } else if (readsLog) {
-            Rejection.atEndOf(found, model).ifPresent(results::note);
+        if (postcondition.isPresent()) {
+            results.fail(postcondition.get());
+            rejection.flatMap(Rejection::ofPostcondition).ifPresent(results::note);
+        } else if (found.verdict() == SearchResult.Verdict.SAFE) {
+            rejection.flatMap(Rejection::ofSuccess).ifPresent(results::warn);
+        } else {
+            rejection.flatMap(ofLog -> ofLog.atEndOf(found)).ifPresent(results::note);
         }
         RunResult result = results.of(run, Duration.ofNanos(System.nanoTime() - start), log);
         if (doubt.isPresent() && !confined) {
@@ -199,12 +206,21 @@ public final class EngineChecker implements EngineRunner {
     }
 
     /** Returns the first postcondition that is false after a search without a violation. */
-    private static Optional<String> falsePostcondition(ModelRun run, Configuration configuration, Model model, SearchResult found) {
+    private static Optional<Results.FalsePostcondition> falsePostcondition(SearchFacts facts, Configuration configuration, Model model,
+            SearchResult found) {
         if (found.verdict() != SearchResult.Verdict.SAFE) {
             return Optional.empty();
         }
-        return configuration.names(Configuration.Keyword.POSTCONDITION).stream()
-                .filter(name -> !SearchFacts.of(run, model).after(found).satisfy(Model.formula(model.engine(), name))).findFirst();
+        for (String name : configuration.names(Configuration.Keyword.POSTCONDITION)) {
+            try {
+                if (!facts.after(found).satisfy(Model.formula(model.engine(), name))) {
+                    return Optional.of(new Results.FalsePostcondition(name, "is false."));
+                }
+            } catch (EvalException.FailedAssertion e) {
+                return Optional.of(new Results.FalsePostcondition(name, "has a false assertion: " + e.text()));
+            }
+        }
+        return Optional.empty();
     }
 
     /**

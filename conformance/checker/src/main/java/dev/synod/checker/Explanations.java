@@ -63,11 +63,11 @@ public final class Explanations {
             return report;
         }
         List<Finding> rejection = report.failed() && Rejection.appliesTo(result) ? rejection(report) : List.of();
-        if (!rejection.isEmpty()) {
+        if (ModelDiagnostic.rejectsEvent(report.with(rejection))) {
             return report.with(rejection);
         }
         Outcome outcome = report.outcome().orElseThrow();
-        List<Finding> notes = new ArrayList<>();
+        List<Finding> notes = new ArrayList<>(rejection);
         boolean examined = false;
         if (report.verdict() != ModelVerdict.AS_EXPECTED && Cause.appliesTo(result)) {
             examined = examine(report, notes, (model, configuration) -> {

@@ -31,8 +31,8 @@ final class OwnLimit {
     private boolean reached;
 
     /** Declines a model whose limit the engine cannot evaluate. */
-    OwnLimit(ModelRun run, Model model, Configuration configuration) throws Declined {
-        settings = SearchFacts.of(run, model);
+    OwnLimit(ModelRun run, Model model, Configuration configuration, SearchFacts settings) throws Declined {
+        this.settings = settings;
         limits = ExitConditions.of(Stream.of(Keyword.CONSTRAINT, Keyword.ACTION_CONSTRAINT, Keyword.INVARIANT)
                 .flatMap(keyword -> configuration.names(keyword).stream()).map(name -> Model.formula(model.engine(), name)).toList());
         boolean byLevel = limits.stream().anyMatch(limit -> limit.level() != Level.CONSTANT);

@@ -58,6 +58,10 @@ import org.jspecify.annotations.NullMarked;
 /** Puts the result of a search into the form of TLC's results. */
 @NullMarked
 final class Results {
+    /** A postcondition, and the rest of the sentence that says how it has failed. */
+    record FalsePostcondition(String name, String how) {
+    }
+
     private final Model model;
     private final Configuration configuration;
     private final ModelEvaluator steps;
@@ -66,7 +70,7 @@ final class Results {
     private final List<Finding> notes = new ArrayList<>();
     /** Consecutive states share most of their values. */
     private final IdentityHashMap<Value, TlaValue> converted = new IdentityHashMap<>();
-    private Optional<String> falsePostcondition = Optional.empty();
+    private Optional<FalsePostcondition> falsePostcondition = Optional.empty();
     private Optional<VacuityAnalysis.Reached> reached = Optional.empty();
     private boolean endedByModel;
 
@@ -84,8 +88,8 @@ final class Results {
     }
 
     /** Makes a search without a violation fail, because a postcondition is false. */
-    void failPostcondition(String name) {
-        falsePostcondition = Optional.of(name);
+    void fail(FalsePostcondition postcondition) {
+        falsePostcondition = Optional.of(postcondition);
         warnings.add(Finding.of(FindingKind.FAILED_POSTCONDITION, Place.NONE, "a false postcondition",
                 "A manifest counts it as an assumption failure"));
     }
@@ -97,6 +101,10 @@ final class Results {
 
     void keep(VacuityAnalysis.Reached states) {
         reached = Optional.of(states);
+    }
+
+    void warn(Finding warning) {
+        warnings.add(warning);
     }
 
     void note(Finding explanation) {
@@ -136,9 +144,9 @@ final class Results {
         if (falsePostcondition.isEmpty()) {
             return new CheckResult.Success(details);
         }
-        String name = falsePostcondition.get();
+        String name = falsePostcondition.get().name();
         Optional<Location> at = model.engine().spec().definition(name).map(definition -> location(definition.body().position()));
-        return new CheckResult.AssumptionFailed(at, "Postcondition " + name + " is false.", details);
+        return new CheckResult.AssumptionFailed(at, "Postcondition " + name + " " + falsePostcondition.get().how(), details);
     }
 
     private CheckResult ended(boolean exhaustive, RunDetails details) {

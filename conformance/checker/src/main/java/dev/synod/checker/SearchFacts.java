@@ -29,10 +29,12 @@ import org.jspecify.annotations.NullMarked;
 final class SearchFacts {
     private final Engine loaded;
     private final Map<String, Value> answers;
+    private final Anomalies met;
 
-    private SearchFacts(Engine loaded, Map<String, Value> answers) {
+    private SearchFacts(Engine loaded, Map<String, Value> answers, Anomalies met) {
         this.loaded = loaded;
         this.answers = answers;
+        this.met = met;
     }
 
     /** Returns the settings of a run. */
@@ -40,7 +42,8 @@ final class SearchFacts {
         Atoms atoms = model.engine().atoms();
         Value mode = atoms.string(run.search() instanceof Search.Exhaustive ? "bfs" : "simulate");
         Map<String, Value> config = Map.of("mode", mode, "worker", IntValue.of(run.workers()), "deadlock", BoolValue.of(model.deadlock()));
-        return new SearchFacts(model.engine(), Map.of("-Dtlc2.tool.impl.Tool.cdot", atoms.string("true"), "config", record(config, atoms)));
+        return new SearchFacts(model.engine(), Map.of("-Dtlc2.tool.impl.Tool.cdot", atoms.string("true"), "config", record(config, atoms)),
+                new Anomalies());
     }
 
     /** Adds the time of a running search. */
@@ -58,7 +61,7 @@ final class SearchFacts {
         Map<String, Value> all = new HashMap<>(answers);
         all.putAll(statistics);
         all.put("stats", record(statistics, loaded.atoms()));
-        return new SearchFacts(loaded, all);
+        return new SearchFacts(loaded, all, met);
     }
 
     private static Value record(Map<String, Value> fields, Atoms atoms) {
@@ -71,13 +74,19 @@ final class SearchFacts {
     Evaluator evaluator(Library further) {
         Library answering = operator -> operator.module().equals("TLC") && operator.name().equals("TLCGet") ? this::answer : null;
         Evaluator evaluator = new Evaluator(ModelLoader.of(loaded).with(answering.or(further)).engine());
-        evaluator.watch().checkModel(new Anomalies());
+        evaluator.watch().checkModel(met);
         return evaluator;
     }
 
     /** Returns whether a formula without variables is true. */
     boolean satisfy(Expr formula) {
         return BoolValue.truth(evaluator(operator -> null).value(formula));
+    }
+
+    /** Adds what the evaluations with these facts, or with later ones of the same run, have met. */
+    void addAnomaliesTo(Anomalies ofSearch) {
+        met.undefined().forEach(ofSearch::noteUndefined);
+        met.absent().forEach(ofSearch::noteAbsent);
     }
 
     private Value answer(Operator.Arguments arguments) {

@@ -69,7 +69,6 @@ final class Support {
                 "checkpoints of a model that reads files or the environment");
         decline(!(run.search() instanceof Search.Exhaustive) && configuration.name(Keyword.POSTCONDITION) != null,
                 "POSTCONDITION in a simulation");
-        requireSettings(run, model);
         for (Symbol constant : spec.constants()) {
             if (!configuration.values().containsKey(constant.name())
                     && configuration.within().stream().noneMatch(within -> constant.name().endsWith(within.name()))) {
@@ -149,10 +148,10 @@ final class Support {
     }
 
     /** Evaluates the assumptions that ask for the settings of this run. The search itself skips those conjuncts. */
-    private static void requireSettings(ModelRun run, Model model) throws Declined {
+    static void requireSettings(SearchFacts facts, Model model) throws Declined {
         for (Step statement : model.engine().spec().statements()) {
             if (statement.claim() instanceof Step.Assume assumed && Formulas.uses(assumed.statement(), used -> used.name().equals("TLCGet"))
-                    && !SearchFacts.of(run, model).satisfy(assumed.statement())) {
+                    && !facts.satisfy(assumed.statement())) {
                 throw new Declined("the assumption at " + statement.position() + " is false");
             }
         }

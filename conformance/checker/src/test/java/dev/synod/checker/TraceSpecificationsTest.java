@@ -18,11 +18,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Modules that read a log themselves, with each of the usual ways to demand that all of it is consumed. */
 class TraceSpecificationsTest {
@@ -51,6 +53,18 @@ class TraceSpecificationsTest {
             Consumed == <>(at > Len(Log))
             Queued == [](at <= Len(Log) => [](TLCGet("queue") = 1 \\/ at > Len(Log)))
             Waiting == [](at <= Len(Log) => [](TLCGet("queue") > 0 \\/ at > Len(Log)))
+            Asserted == Assert(Accepted, "rejected")
+            Undefined == \\E i \\in 0..1 : Log[i].op = "buy"
+            Idle == Next \\/ UNCHANGED All
+            Back == at <= Len(Log) /\\ (at > 1 => Log[at - 1].op # "close") /\\ Step
+            Ahead == (at < Len(Log) => Log[at + 1].op # "open") /\\ Step
+            Detour == Step \\/ (at = 1 /\\ Log[at].op = "buy" /\\ stock < 9 /\\ Buy(1) /\\ UNCHANGED at)
+            Lossy == Next \\/ (at = 1 /\\ stock' = 0 /\\ at' = at + 1)
+            Zero == stock = 0 /\\ at = 0
+            After == at < Len(Log) /\\ at' = at + 1 /\\ (at > 0 => Log[at].op # "close") /\\ Matches(Log[at'])
+            Pairs == at < Len(Log) /\\ Log[at].n + Log[at + 1].n > 0 /\\ at' = at + 1 /\\ UNCHANGED stock
+            Table == stock < Log[at].n /\\ Buy(1) /\\ at' \\in 1..(Len(Log) - 2)
+            Prices == at < 3 /\\ Buy(Log[at].n) /\\ at' = at + 1
             Few == stock < Len(Log)
             ====
             """;
@@ -77,7 +91,11 @@ class TraceSpecificationsTest {
     }
 
     private CheckedModel check(ModelChecker checker, String configuration, String event) throws IOException, InterruptedException {
-        Files.writeString(folder.resolve("log.ndjson"), LOG.formatted(event));
+        return checkLog(checker, configuration, LOG.formatted(event));
+    }
+
+    private CheckedModel checkLog(ModelChecker checker, String configuration, String log) throws IOException, InterruptedException {
+        Files.writeString(folder.resolve("log.ndjson"), log);
         Files.writeString(folder.resolve("M.cfg"), configuration);
         Path module = Files.writeString(folder.resolve("M.tla"), MODULE);
         CheckSettings settings = CheckSettings.defaults(folder.resolve("work"));
@@ -101,7 +119,7 @@ class TraceSpecificationsTest {
     @ParameterizedTest
     @MethodSource("configurations")
     void aRejectionNamesTheEventTheActionAndItsFalseConjunct(String configuration) throws Exception {
-        assertThat(byEngine(configuration, GOOD).verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
+        assertThat(unconsumed(byEngine(configuration, GOOD))).isEmpty();
         assertThat(rejection(byEngine(configuration, OVERSOLD)))
                 .containsSubsequence("log.ndjson:5, in state 3", "M.tla:7:12  stock >= n", "1 >= 2", "in Sell(2)");
         assertThat(rejection(byEngine(configuration, GOOD.replace("0", "7")))).containsSubsequence("log.ndjson:5", "stock' = event.left");
@@ -144,5 +162,73 @@ class TraceSpecificationsTest {
         assertThat(byEngine(configuration, GOOD).upToDate()).isFalse();
         assertThat(byEngine(configuration, GOOD).upToDate()).isTrue();
         assertThat(byEngine(configuration, OVERSOLD).verdict()).isEqualTo(ModelVerdict.UNEXPECTED);
+    }
+
+    private static String unconsumed(CheckedModel report) {
+        assertThat(report.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
+        return report.warnings().stream().filter(warning -> warning.kind() == FindingKind.UNCONSUMED_LOG).map(Finding::message)
+                .collect(Collectors.joining());
+    }
+
+    private static String diagnostic(CheckedModel report) {
+        return String.join("\n", ModelDiagnostic.lines(report, "again", false));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"INIT Init NEXT Idle", "INIT Zero NEXT After CHECK_DEADLOCK FALSE",
+        "INIT Init NEXT Free ACTION_CONSTRAINT Logged VIEW Leveled"})
+    void aPassThatHasNotConsumedTheLogHasAWarning(String configuration) throws Exception {
+        assertThat(unconsumed(byEngine(configuration, GOOD))).isEmpty();
+        assertThat(unconsumed(byEngine(configuration, OVERSOLD))).contains("log.ndjson:5");
+        CheckedModel recalled = byEngine(configuration, OVERSOLD);
+        assertThat(recalled.upToDate()).isTrue();
+        assertThat(unconsumed(recalled)).contains("log.ndjson:5");
+        assertThat(unconsumed(checkLog(ModelChecker.SYNOD, configuration, LOG.formatted(GOOD) + OVERSOLD))).contains("log.ndjson:7");
+        assertThat(unconsumed(checkLog(ModelChecker.SYNOD, configuration, ""))).contains("empty");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Table", "Prices", "Pairs"})
+    void aTableOrAFinishedLogHasNoWarningAndAnOrdinaryDeadlock(String next) throws Exception {
+        assertThat(unconsumed(byEngine("INIT Init CHECK_DEADLOCK FALSE NEXT " + next, GOOD))).isEmpty();
+        assertThat(diagnostic(byEngine("INIT Init NEXT " + next, GOOD))).contains("Initial predicate").doesNotContain("the event");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Init NEXT Back", "Init NEXT Ahead", "Zero NEXT After", "Init NEXT Detour"})
+    void neighbouringEventsAndSilentStepsDoNotMoveTheRejection(String behaviour) throws Exception {
+        assertThat(rejection(byEngine("CHECK_DEADLOCK FALSE POSTCONDITION Accepted INIT " + behaviour, OVERSOLD)))
+                .containsSubsequence("no step matches the event at log.ndjson:5, in state 3", "stock >= n");
+    }
+
+    @Test
+    void anEventThatAnotherBehaviourMatchesIsNotRejected() throws Exception {
+        assertThat(diagnostic(byEngine("INIT Init NEXT Lossy", GOOD)))
+                .contains("Initial predicate", "log.ndjson:4, which another behaviour matches").doesNotContain("no step matches");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"op\": \"buy\"}", "{\"op\": \"buy\", \"n\": \"2\"}"})
+    void anErrorInAnEventNamesItsLine(String event) throws Exception {
+        assertThat(diagnostic(byEngine(FINITE, event))).contains("evaluation error", "before the event at log.ndjson:5");
+    }
+
+    @Test
+    void aPostconditionMayRejectByAnAssertion() throws Exception {
+        assertThat(rejection(byEngine(FINITE + "POSTCONDITION Asserted", OVERSOLD))).contains("log.ndjson:5", "stock >= n", "rejected");
+    }
+
+    @Test
+    void anUndefinedElementInAPostconditionHasItsWarning() throws Exception {
+        assertThat(byEngine(FINITE + "POSTCONDITION Undefined", GOOD).warnings()).extracting(Finding::kind)
+                .containsExactly(FindingKind.UNDEFINED_ELEMENT);
+    }
+
+    @Tag("sweep")
+    @Test
+    void tlcNamesTheSameLines() throws Exception {
+        assertThat(diagnostic(check(ModelChecker.TLC, "INIT Init NEXT Back CHECK_DEADLOCK FALSE POSTCONDITION Asserted", OVERSOLD)))
+                .contains("the event at log.ndjson:5", "the log line log.ndjson:5", "\"rejected\"").doesNotContain("@!@!@");
+        assertThat(diagnostic(check(ModelChecker.TLC, FINITE, "{\"op\": \"buy\"}"))).contains("before the log line log.ndjson:5");
     }
 }

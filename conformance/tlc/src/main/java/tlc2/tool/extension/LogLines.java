@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tlc2.output.EC;
@@ -20,11 +21,14 @@ import tlc2.value.impl.Value;
 
 /**
  * Finds the line of a log at which a trace specification got stuck. It evaluates the steps from the deepest state once more, and sees
- * which record of the log they read first. So it does not matter whether the specification skips, filters or sorts lines.
+ * which record of the log they read most. So it does not matter whether the specification skips, filters or sorts lines.
  */
 @NullMarked
 public final class LogLines {
     private static final boolean WANTED = !Launch.names(Launch.POSTCONDITIONS).isEmpty();
+    /** The failures that the last step of a counterexample has caused. Others occur on the way to the next state. */
+    private static final Set<Integer> OF_LAST_STEP = Set.of(EC.TLC_INVARIANT_VIOLATED_BEHAVIOR, EC.TLC_INVARIANT_EVALUATION_FAILED,
+            EC.TLC_ACTION_PROPERTY_VIOLATED_BEHAVIOR, EC.TLC_ACTION_PROPERTY_EVALUATION_FAILED, EC.TLC_STATE_NOT_COMPLETELY_SPECIFIED_NEXT);
     private static final int LONGEST = 400;
     /** Bounds the memory of a model that reads files in every state. */
     private static final int MOST = 1_000_000;
@@ -86,14 +90,14 @@ public final class LogLines {
 
     /** Returns where in the log the counterexample ends: at the line of its last step, or before the line that it would read next. */
     static synchronized Optional<String> ofCounterexample(Tool tool, int result) {
-        if (result == EC.TLC_DEADLOCK_REACHED || result == EC.TLC_TEMPORAL_PROPERTY_VIOLATED) {
+        if (!OF_LAST_STEP.contains(result)) {
             return readFrom(tool, last).map(line -> "before the log line " + line);
         }
         return readFrom(tool, beforeLast).map(line -> "with the step for the log line " + line);
     }
 
-    /** Returns the place and content of the line that no step from the deepest state matches. */
-    static Optional<String> unmatched(Tool tool) {
+    /** Returns the place and content of the line that the steps from the deepest state read. */
+    static Optional<String> afterDeepest(Tool tool) {
         return readFrom(tool, deepest);
     }
 
@@ -118,9 +122,24 @@ public final class LogLines {
             watching = false;
             IdThread.resetCurrentState();
         }
-        return READ.stream().findFirst().map(record -> {
+        return mostRead().map(record -> {
             String text = record.toString();
             return PLACES.get(record) + ": " + (text.length() > LONGEST ? text.substring(0, LONGEST) + " ..." : text);
         });
+    }
+
+    /** A step may begin with a look at an earlier line, so of two lines that are read equally often the second one counts. */
+    private static Optional<Value> mostRead() {
+        IdentityHashMap<Value, Integer> counts = new IdentityHashMap<>();
+        Value found = null;
+        int most = 0;
+        for (Value record : READ) {
+            int count = counts.merge(record, 1, Integer::sum);
+            if (count >= most) {
+                most = count;
+                found = record;
+            }
+        }
+        return Optional.ofNullable(found);
     }
 }

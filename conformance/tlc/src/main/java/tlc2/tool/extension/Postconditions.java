@@ -70,12 +70,12 @@ public final class Postconditions {
             String named = condition.getName() + " at " + condition.getBody().getLocation();
             try {
                 if (!Possible.holds(tool, condition, TLCState.Empty, TLCState.Empty)) {
-                    Launch.print(FALSE, MP.ERROR, "Postcondition " + named + " is false."
-                            + LogLines.unmatched(tool).map(line -> "\nThe first log line that was not matched is " + line).orElse(""));
+                    Launch.print(FALSE, MP.ERROR, "Postcondition " + named + " is false." + logLine(tool));
                     return EC.TLC_ASSUMPTION_FALSE;
                 }
             } catch (RuntimeException e) {
-                Launch.print(EVALUATION_ERROR, MP.ERROR, "Evaluating postcondition " + named + " failed.\n" + e.getMessage());
+                Launch.print(EVALUATION_ERROR, MP.ERROR, "Evaluating postcondition " + named + " failed.\n" + e.getMessage()
+                        + logLine(tool));
                 return EC.TLC_ASSUMPTION_EVALUATION_ERROR;
             }
         }
@@ -84,5 +84,9 @@ public final class Postconditions {
                     + " is true in no state or step that was reached.");
         }
         return Possible.unwitnessed().isEmpty() ? EC.NO_ERROR : EC.TLC_ASSUMPTION_FALSE;
+    }
+
+    private static String logLine(Tool tool) {
+        return LogLines.afterDeepest(tool).map(line -> "\nThe deepest state is before the log line " + line).orElse("");
     }
 }

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the event of a log at which a trace specification is stuck, and the conjuncts that come closest to matching it. */
 @NullMarked
@@ -30,63 +32,79 @@ public final class RejectedEvent {
     /**
      * An event and why no step matches it.
      *
-     * @param place   its file and line
+     * @param event   the first that the closest step reads
+     * @param from    the state before that step
      * @param matches the number of different states after steps that do match it. If there are any, there are no causes
      */
-    public record Found(String place, Value event, int matches, List<Culprit> causes) {
+    public record Found(Value event, Reached from, int matches, List<Culprit> causes) {
+    }
+
+    /** A state with its level. */
+    public record Reached(State state, int level) {
     }
 
     private final Model model;
     private final Evaluator evaluator;
-    private final int level;
+    private final @Nullable Predicate<Reached> isPast;
     /** The dead ends that have come furthest, at different conjuncts. */
     private final Map<Position, DeadEnd> closest = new LinkedHashMap<>();
     private final Set<State> matching = new HashSet<>();
     private Progress furthestEnd = Progress.NONE;
     private Progress furthestMatch = Progress.NONE;
+    private Reached closestFrom;
 
-    private RejectedEvent(Model model, Evaluator evaluator, int level) {
+    private RejectedEvent(Model model, Evaluator evaluator, @Nullable Predicate<Reached> isPast, Reached first) {
         this.model = model;
         this.evaluator = evaluator;
-        this.level = level;
+        this.isPast = isPast;
+        this.closestFrom = first;
     }
 
-    /** Examines some states of one level. Returns nothing if their steps read no event, as at the end of the log. */
-    public static Optional<Found> in(List<State> states, int level, Model model, Evaluator evaluator) {
-        RejectedEvent search = new RejectedEvent(model, evaluator, level);
+    /**
+     * Examines some states that are before the same event. Returns nothing if their steps read no event, as at the end of the log.
+     *
+     * @param isPast whether a successor has consumed the event. If null, a step has if it tests as much of the event as any other
+     */
+    public static Optional<Found> in(List<Reached> states, @Nullable Predicate<Reached> isPast, Model model, Evaluator evaluator) {
+        if (states.isEmpty()) {
+            return Optional.empty();
+        }
+        RejectedEvent search = new RejectedEvent(model, evaluator, isPast, states.get(0));
         states.forEach(search::examine);
         return search.result();
     }
 
-    private void examine(State state) {
+    private void examine(Reached from) {
         List<Item> step = new ArrayList<>(model.behaviour().next());
         model.actionConstraints().forEach(constraint -> step.add(new Item(constraint, model.engine().top())));
-        evaluator.watch().level(level);
-        new ConjunctSearch(evaluator, state, this::offer, (to, progress) -> constrain(state, to, progress))
+        evaluator.watch().level(from.level());
+        new ConjunctSearch(evaluator, from.state(), end -> offer(from, end), (to, progress) -> constrain(from, to, progress))
                 .search(step, model.engine().unknown(), Progress.NONE);
     }
 
-    private void constrain(State from, State to, Progress progress) {
+    private void constrain(Reached from, State to, Progress progress) {
         List<Item> constraints = model.constraints().stream().map(constraint -> new Item(constraint, model.engine().top())).toList();
-        evaluator.watch().level(level + 1);
-        new ConjunctSearch(evaluator, to, this::offer, (none, whole) -> match(from, to, whole))
+        evaluator.watch().level(from.level() + 1);
+        new ConjunctSearch(evaluator, to, end -> offer(from, end), (none, whole) -> match(from, to, whole))
                 .search(constraints, model.engine().unknown(), progress);
-        evaluator.watch().level(level);
+        evaluator.watch().level(from.level());
     }
 
-    private void match(State from, State to, Progress progress) {
-        if (progress.onEvent() > 0 && !to.equals(from)) {
+    private void match(Reached from, State to, Progress progress) {
+        boolean consumes = isPast == null ? progress.onEvent() > 0 : isPast.test(new Reached(to, from.level() + 1));
+        if (consumes && !to.equals(from.state())) {
             matching.add(to);
             furthestMatch = Collections.max(List.of(furthestMatch, progress), FURTHER);
         }
     }
 
-    private void offer(DeadEnd end) {
+    private void offer(Reached from, DeadEnd end) {
         int order = FURTHER.compare(end.progress(), furthestEnd);
         if (end.progress().event() == null || order < 0) {
             return;
         } else if (order > 0) {
             closest.clear();
+            closestFrom = from;
         }
         furthestEnd = end.progress();
         closest.putIfAbsent(end.goal().formula().expr().position(), end);
@@ -94,13 +112,13 @@ public final class RejectedEvent {
 
     private Optional<Found> result() {
         LogEvents.Event matched = furthestMatch.event();
-        if (matched != null && furthestMatch.onEvent() >= furthestEnd.onEvent()) {
-            return Optional.of(new Found(matched.place(), matched.value(), matching.size(), List.of()));
+        if (matched != null && (isPast != null || furthestMatch.onEvent() >= furthestEnd.onEvent())) {
+            return Optional.of(new Found(matched.value(), closestFrom, matching.size(), List.of()));
         }
         return closest.values().stream().findFirst().map(first -> first.progress().event()).map(event -> {
             List<Culprit> causes = closest.values().stream().filter(end -> event.equals(end.progress().event()))
                     .limit(MOST_CAUSES).map(this::culprit).toList();
-            return new Found(event.place(), event.value(), 0, causes);
+            return new Found(event.value(), closestFrom, 0, causes);
         });
     }
 

@@ -115,7 +115,8 @@ public enum FindingKind {
     REJECTED_EVENT(Severity.NOTE),
     PROPERTY_COMMENT(Severity.NOTE),
     CHANGED_COUNTS(Severity.NOTE),
-    CHECKED_WITHOUT_SYMMETRY(Severity.NOTE);
+    CHECKED_WITHOUT_SYMMETRY(Severity.NOTE),
+    UNCONSUMED_LOG(Severity.WARNING);
 
     private final Severity severity;
 

@@ -229,7 +229,8 @@ public final class Judgement {
         if (MessageCode.isAssumption(code)) {
             // A postcondition may be false only because the search was cut short.
             return unfinished().orElseGet(() -> fitting(Set.of(VIOLATION_ASSUMPTION),
-                    new CheckResult.AssumptionFailed(MessageBodies.location(body), body.strip(), withPostcondition(code, body))));
+                    new CheckResult.AssumptionFailed(MessageBodies.location(body), MessageBodies.unmarked(body),
+                            withPostcondition(code, body))));
         }
         if (MessageCode.isParsing(code)) {
             Optional<CheckResult> missing = transcript.parser().missingModule().flatMap(this::fromLibrary);

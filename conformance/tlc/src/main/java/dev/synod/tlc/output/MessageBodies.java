@@ -223,6 +223,11 @@ final class MessageBodies {
         return text.strip();
     }
 
+    /** Returns a whole message without the marks of the messages that are nested in it. */
+    static String unmarked(String body) {
+        return NESTED_END.matcher(NESTED.matcher(body).replaceAll("")).replaceAll("").strip();
+    }
+
     private static Map<String, TlaValue> variables(String text) {
         Map<String, TlaValue> variables = new LinkedHashMap<>();
         StringBuilder assignment = new StringBuilder();
