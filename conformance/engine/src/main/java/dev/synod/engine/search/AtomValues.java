@@ -39,7 +39,7 @@ final class AtomValues {
             Item item = atoms.get(atom);
             Position at = item.expr().position();
             Item negated = new Item(new Expr.Op(Builtin.NOT, List.of(item.expr()), at), item.context());
-            Conjuncts one = new Conjuncts(List.of(new Formula("the formula at " + at, negated, null)), space.steps.evaluator());
+            Conjuncts one = new Conjuncts(List.of(new Formula("the formula at " + at, negated, null, false)), space.steps.evaluator());
             known = space.predicates("atom " + atom, one, ForkingProgram.Aim.FALSITY, ofSteps);
             negations[atom] = known;
         }

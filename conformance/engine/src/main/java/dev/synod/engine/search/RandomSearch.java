@@ -32,7 +32,7 @@ public final class RandomSearch {
         this.seed = seed;
     }
 
-    /** Takes some behaviours of at most so many states. The verdict is {@code SAFE} if none of them violates anything. */
+    /** Takes some behaviours of at most so many steps. The verdict is {@code SAFE} if none of them violates anything. */
     public static SearchResult run(Model model, SearchOptions options, long behaviours, int depth, long seed) throws InterruptedException {
         return Supervisor.run(model, options, (search, pool) -> new RandomSearch(search, behaviours, depth, seed).run(pool));
     }

@@ -1,6 +1,7 @@
 package dev.synod.engine.search;
 
 import dev.synod.engine.tree.PackedState;
+import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -44,6 +45,11 @@ final class RecentStates {
         long hash = extended(extended(0, first), second);
         int at = slot(hash);
         return (exchange(at, first) | exchange(at + 1, second)) == 0 && hash != 0;
+    }
+
+    /** Forgets all states. */
+    void clear() {
+        Arrays.fill(table, 0);
     }
 
     private int slot(long hash) {

@@ -5,6 +5,7 @@ import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.TemporalFormula.When;
 import dev.synod.engine.Variable;
+import dev.synod.engine.checks.Formulas;
 import dev.synod.engine.compile.Context;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.model.Dependencies;
@@ -69,8 +70,9 @@ final class SafetyChecks {
             split(name, definition.body(), context, closed, found);
         } else {
             Variable[] reads = new Dependencies(engine).of(expr).stream().mapToObj(engine.variables()::get).toArray(Variable[]::new);
-            boolean decide = closed && !byLevel && reads.length < engine.variables().size();
-            found.add(new Formula(name, new Item(expr, context), decide ? reads : null));
+            boolean ofLevel = byLevel && Formulas.uses(expr, used -> used.name().equals("TLCGet"));
+            boolean decide = closed && !ofLevel && reads.length < engine.variables().size();
+            found.add(new Formula(name, new Item(expr, context), decide ? reads : null, closed && reads.length == 0));
         }
     }
 

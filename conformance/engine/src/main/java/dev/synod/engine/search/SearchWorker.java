@@ -85,8 +85,8 @@ final class SearchWorker implements Successors {
         this.number = number;
         space = store.newSpace(search.evaluator());
         labeller = store.liveness == null ? null : store.liveness.labeller();
-        boolean dependsOnStep = space.checks.byLevel || !search.model.actionConstraints().isEmpty();
-        constraintsFirst = dependsOnStep || StateSpace.isReduced(search.model);
+        boolean dependsOnStep = !search.model.actionConstraints().isEmpty();
+        constraintsFirst = dependsOnStep || space.checks.byLevel || StateSpace.isReduced(search.model);
         recent = dependsOnStep || store.keepsGraph ? null : new RecentStates();
         checksSteps = !space.checks.steps.formulas.isEmpty();
         coverage = new long[store.plans.size()][2];
@@ -163,6 +163,9 @@ final class SearchWorker implements Successors {
 
     /** Expands states of the current level until none is left or a pause is wanted. */
     void expand() {
+        if (recent != null && space.checks.byLevel && depth != search.depth) {
+            recent.clear();
+        }
         depth = search.depth;
         TreeAccount account = space.account();
         if (account != null) {
@@ -200,8 +203,10 @@ final class SearchWorker implements Successors {
         PackedState from = parents[++parent];
         space.level(depth);
         space.load(batch, batch.expanded++, from);
-        // Many steps change nothing.
-        isRecent(from);
+        if (!space.checks.byLevel) {
+            // Many steps change nothing.
+            isRecent(from);
+        }
         long before = steps;
         try {
             space.successors(from, this);

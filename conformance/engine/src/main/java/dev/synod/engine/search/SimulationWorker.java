@@ -60,19 +60,17 @@ final class SimulationWorker implements Successors {
         }
     }
 
-    /** Takes one behaviour of at most so many states. */
+    /** Takes one behaviour of at most so many steps, as TLC does. */
     void walk(List<State> initial, int depth, Random random) {
         List<Integer> actions = new ArrayList<>(IntStream.range(0, actionCount).boxed().toList());
         behaviour.clear();
         search.generated.increment();
         try {
-            for (List<State> next = initial; !next.isEmpty(); next = choices) {
+            for (List<State> next = initial; !next.isEmpty() && behaviour.size() < depth; next = choices) {
                 search.throwIfSuspended();
                 behaviour.add(next.get(random.nextInt(next.size())));
                 choices.clear();
-                if (behaviour.size() < depth) {
-                    expand(actions, random);
-                }
+                expand(actions, random);
             }
         } catch (EvalException | LimitException e) {
             throw failed(e);

@@ -76,9 +76,10 @@ public final class PredicateForest extends Forest {
         if (to == null) {
             from.unsure |= 1L << learnt.number;
         }
-        State now = learner.values(from);
-        State next = to == null ? unknown() : learner.values(to);
-        Variable[] reads = learnt.payoff.trial > 0 ? null : roots.formulas.get(learnt.root.formula()).reads();
+        Formula formula = roots.formulas.get(learnt.root.formula());
+        State now = formula.stateless() ? unknown() : learner.values(from);
+        State next = to == null || formula.stateless() ? unknown() : learner.values(to);
+        Variable[] reads = learnt.payoff.trial > 0 ? null : formula.reads();
         return !recent.passes(learnt.number, reads, now, next, () -> {
             evaluate(learnt, now, next);
             return results.isEmpty();

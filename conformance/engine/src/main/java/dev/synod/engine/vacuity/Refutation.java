@@ -132,17 +132,18 @@ final class Refutation {
     }
 
     private ReachedStates.Test test(Probe probe) {
-        return new ReachedStates.Test(new Model.Check("a probe", denial(probe)), probe.mode == Probe.Mode.STATE && isConstrained());
+        return new ReachedStates.Test(new Model.Check("a probe", denial(probe, List.of())), probe.mode == Probe.Mode.STATE && isConstrained());
     }
 
-    private Part denial(Probe probe) {
+    /** Takes the constraints, if the formula is also tested on states outside of them, which take no steps. */
+    private Part denial(Probe probe, List<Expr> constraints) {
         When when = switch (probe.mode) {
             case INITIAL -> When.INITIAL;
             case STATE, ACTION -> When.ALWAYS;
             case STEP -> When.STEP;
         };
-        boolean needsStep = probe.mode == Probe.Mode.ACTION;
-        Expr formula = needsStep ? Logic.op(Builtin.AND, Logic.and(model.constraints()), probe.formula) : probe.formula;
+        boolean needsStep = probe.mode == Probe.Mode.ACTION && !constraints.isEmpty();
+        Expr formula = needsStep ? Logic.op(Builtin.AND, Logic.and(constraints), probe.formula) : probe.formula;
         return new Part(when, Logic.not(formula), model.engine().top(), List.of());
     }
 
@@ -150,7 +151,7 @@ final class Refutation {
     private Model denying(List<Probe> probes, boolean symmetric) {
         List<Model.Check> checks = new ArrayList<>();
         for (Probe probe : probes) {
-            checks.add(new Model.Check(Integer.toString(checks.size()), denial(probe)));
+            checks.add(new Model.Check(Integer.toString(checks.size()), denial(probe, model.constraints())));
         }
         return new Model(model.engine(), model.behaviour(), model.actions(), checks, List.of(), List.of(), model.constraints(),
                 model.actionConstraints(), model.view(), symmetric ? model.symmetry() : List.of(), false);

@@ -88,6 +88,13 @@ class RandomSearchTest {
     }
 
     @Test
+    void theDepthCountsStepsAsInTlc() throws Exception {
+        Model model = model(module("Init == x = 0 Next == x' = x + 1 Small == x < 5"), "INVARIANT Small");
+        assertThat(RandomSearch.run(model, workers(1), 1, 4, SEED).verdict()).isEqualTo(Verdict.SAFE);
+        assertThat(RandomSearch.run(model, workers(1), 1, 5, SEED).verdict()).isEqualTo(Verdict.INVARIANT);
+    }
+
+    @Test
     void aSeedGivesOneCounterexampleWithAnyNumberOfWorkers() throws Exception {
         Model model = model(module("Init == x = 1 Next == \\E d \\in 0..3 : x' = 4 * x + d Rare == x % 1024 # 777"), "INVARIANT Rare");
         List<State> alone = RandomSearch.run(model, workers(1), 100_000, 12, SEED).behaviour();
