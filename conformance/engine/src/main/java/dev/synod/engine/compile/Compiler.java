@@ -80,7 +80,7 @@ final class Compiler extends Unit {
 
     /** Returns whether an expression loops, recurses, or tests a whole variable against a set as a type invariant does. */
     private static boolean mayBeCostly(Expr expr) {
-        return expr instanceof Expr.Bind
+        return expr instanceof Expr.Bind || expr.is(Builtin.UNION)
                 || expr instanceof Expr.Call call && call.symbol() instanceof Definition used && used.kind() == Definition.Kind.RECURSIVE
                 || (expr.is(Builtin.IN) || expr.is(Builtin.SUBSET_OF)) && expr.parts().get(0) instanceof Expr.Call element
                 && element.symbol() instanceof Symbol.Declared;

@@ -23,7 +23,7 @@ public final class Views {
     }
 
     /** Returns whether it also lists nothing else, so that the model is the same without it. */
-    static boolean isIdentity(Expr view, Engine engine) {
+    public static boolean isIdentity(Expr view, Engine engine) {
         return listsAllVariables(view, engine.spec()) && components(view).allMatch(part -> engine.variable(part) != null);
     }
 

@@ -133,7 +133,7 @@ final class ClassSteps implements Successors {
         boolean kept = space.constraints.violatedIn(to, null) == null;
         space.level(level);
         kept = kept && space.actionConstraints.violatedOn(from, to) == null;
-        violation = space.stepProperties.violatedOn(from, to);
+        violation = space.violatedOn(from, to);
         space.level(level + 1);
         if (violation == null && kept) {
             successors.add(node(level + 1, space.fingerprint(to, from)));

@@ -10,6 +10,7 @@ import dev.synod.engine.compile.Context;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.model.Dependencies;
 import dev.synod.engine.model.Model;
+import dev.synod.engine.model.Views;
 import dev.synod.engine.tree.Formula;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
@@ -28,12 +29,16 @@ final class SafetyChecks {
     final Conjuncts constraints;
     final Conjuncts actionConstraints;
     final boolean byLevel;
+    /** Whether {@link #steps} are only for the steps that change the state. All are then of the form {@code [A]_v}. */
+    final boolean allowsStuttering;
 
     private final Engine engine;
 
     SafetyChecks(Model model, Evaluator evaluator) {
         engine = model.engine();
         byLevel = model.asksForLevel();
+        allowsStuttering = model.checks().stream().map(Model.Check::part)
+                .allMatch(part -> part.when() != When.STEP || part.expr().is(Builtin.BOX_ACTION));
         initial = new Conjuncts(parts(model, When.INITIAL), evaluator);
         invariants = new Conjuncts(parts(model, When.ALWAYS), evaluator);
         steps = new Conjuncts(parts(model, When.STEP), evaluator);
@@ -47,7 +52,10 @@ final class SafetyChecks {
             if (check.part().when() == when) {
                 // The arguments of a call or a LET around the part may read variables too.
                 boolean closed = check.part().around().stream().allMatch(Expr.Bind.class::isInstance);
-                split(check.name(), check.part().expr(), check.part().context(), closed, found);
+                Expr expr = check.part().expr();
+                // Without its subscript, an action reads fewer variables and can be divided.
+                boolean onEveryChange = when == When.STEP && allowsStuttering && Views.isIdentity(expr.parts().get(1), engine);
+                split(check.name(), onEveryChange ? expr.parts().get(0) : expr, check.part().context(), closed, found);
             }
         }
         return found;

@@ -389,7 +389,7 @@ final class SearchWorker implements Successors {
 
     private void checkStep(Pending step) {
         if (depth > 0) {
-            fail(Verdict.STEP, space.stepProperties.violatedOn(parents[step.parent], step.state), step);
+            fail(Verdict.STEP, space.violatedOn(parents[step.parent], step.state), step);
         }
     }
 

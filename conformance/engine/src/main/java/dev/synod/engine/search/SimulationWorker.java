@@ -116,7 +116,7 @@ final class SimulationWorker implements Successors {
         }
         space.level(depth);
         if (from != null) {
-            fail(Verdict.STEP, space.stepProperties.violatedOn(from, successor));
+            fail(Verdict.STEP, space.violatedOn(from, successor));
         }
         behaviour.remove(depth);
     }

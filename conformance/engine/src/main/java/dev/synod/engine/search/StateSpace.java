@@ -20,6 +20,7 @@ import dev.synod.engine.tree.Successors;
 import dev.synod.engine.tree.TreeAccount;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.Value;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -46,10 +47,10 @@ final class StateSpace {
     final SafetyChecks checks;
     final StateIdentity identity;
     final Predicates invariants;
-    final Predicates stepProperties;
     final Predicates constraints;
     final Predicates actionConstraints;
 
+    private final Predicates stepProperties;
     private final Model model;
     private final Evaluator evaluator;
     private final List<Item> disjuncts;
@@ -235,6 +236,18 @@ final class StateSpace {
         boolean outside = constraints.violatedIn(to, from) != null;
         level(depth);
         return outside || from != null && actionConstraints.violatedOn(from, to) != null;
+    }
+
+    /** Returns the property that a step violates; null if there is none. */
+    @Nullable String violatedOn(PackedState from, PackedState to) {
+        boolean holds = checks.steps.formulas.isEmpty() || checks.allowsStuttering && isSame(from, to);
+        return holds ? null : stepProperties.violatedOn(from, to);
+    }
+
+    private boolean isSame(PackedState one, PackedState other) {
+        int width = width();
+        return one.isPacked && other.isPacked ? Arrays.equals(one.words, 0, width, other.words, 0, width)
+                : values(one).equals(values(other));
     }
 
     private void compare(PackedState from, ActionForest actions) {

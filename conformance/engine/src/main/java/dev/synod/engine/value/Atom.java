@@ -11,11 +11,13 @@ public final class Atom extends Value {
 
     private final String text;
     private final int rank;
+    private final char type;
 
     Atom(Kind kind, String text, int rank) {
         super(kind);
         this.text = text;
         this.rank = rank;
+        this.type = kind == Kind.MODEL && text.length() > 2 && text.charAt(1) == '_' ? text.charAt(0) : 0;
         hash = computeHash();
     }
 
@@ -43,7 +45,7 @@ public final class Atom extends Value {
 
     /** Returns the type that TLC reads off a model value's name such as {@code n_1}; zero if it has none. */
     char type() {
-        return kind() == Kind.MODEL && text.length() > 2 && text.charAt(1) == '_' ? text.charAt(0) : 0;
+        return type;
     }
 
     @Override

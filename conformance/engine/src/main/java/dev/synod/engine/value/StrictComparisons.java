@@ -66,7 +66,7 @@ public final class StrictComparisons {
 
     /** Fails if it is undefined whether two elements of a set differ. */
     public static void requireDistinct(SetValue set) {
-        if (Shapes.isListed(set) && !set.distinct && Shapes.clash(set, set)) {
+        if (Shapes.isListed(set) && !set.distinct && set.bound() > 1 && Shapes.clash(set, set)) {
             Value[] all = set.explicit().elements;
             for (int i = 1; i < all.length; i++) {
                 LimitException.checkInterrupt();
