@@ -16,6 +16,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One pass over the states of a complete search, which tests further checks on them. It has that search's layout and trees, and generates
@@ -114,7 +115,7 @@ public final class ReachedStates implements VacuityAnalysis.Reached {
         boolean fails(int ofState) {
             level = ofState;
             try {
-                failed = anyViolated(ofStates, state);
+                failed = anyViolated(ofStates, state, null);
                 if (!failed && !(ofSteps.isEmpty() && ofExcluded.isEmpty())) {
                     space.successors(state, this);
                 }
@@ -124,9 +125,9 @@ public final class ReachedStates implements VacuityAnalysis.Reached {
             }
         }
 
-        private boolean anyViolated(List<Predicates> all, PackedState tested) {
+        private boolean anyViolated(List<Predicates> all, PackedState tested, @Nullable PackedState passed) {
             for (Predicates predicates : all) {
-                if (predicates.violatedIn(tested, null) != null) {
+                if (predicates.violatedIn(tested, passed) != null) {
                     return true;
                 }
             }
@@ -145,7 +146,7 @@ public final class ReachedStates implements VacuityAnalysis.Reached {
             }
             if (!ofExcluded.isEmpty() && space.excludes(state, successor, level)) {
                 space.level(level + 1);
-                failed |= anyViolated(ofExcluded, successor);
+                failed |= anyViolated(ofExcluded, successor, state);
                 space.level(level);
             }
         }

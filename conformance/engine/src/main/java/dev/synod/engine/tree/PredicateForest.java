@@ -80,9 +80,13 @@ public final class PredicateForest extends Forest {
         State now = formula.stateless() ? unknown() : learner.values(from);
         State next = to == null || formula.stateless() ? unknown() : learner.values(to);
         Variable[] reads = learnt.payoff.trial > 0 ? null : formula.reads();
-        return !recent.passes(learnt.number, reads, now, next, () -> {
-            evaluate(learnt, now, next);
-            return results.isEmpty();
-        });
+        if (recent.hasPassed(learnt.number, reads, now, next)) {
+            return false;
+        }
+        evaluate(learnt, now, next);
+        if (results.isEmpty()) {
+            recent.add(learnt.number, reads, now, next);
+        }
+        return !results.isEmpty();
     }
 }

@@ -17,6 +17,9 @@ public final class TreeAccount {
     private static final long HIGHEST_BALANCE = 3_000 * MILLISECOND;
     private static final long SHORTEST_PERIOD = 200 * MILLISECOND;
     private static final long TRIAL = 30 * MILLISECOND;
+    /** A trial starts with cold caches. Unless the trees are so many times as fast, it counts as the warm-up of a longer one. */
+    private static final int CLEAR_GAIN = 3;
+    private static final long WARM_TRIAL = 150 * MILLISECOND;
     private static final int PLAIN_TIME_PER_LOSS = 10;
     /** The processor clock is slow to read, so it is read at most once in so much elapsed time. */
     private static final long READING_GAP = 5 * MILLISECOND;
@@ -80,7 +83,12 @@ public final class TreeAccount {
             length = TRIAL;
             return;
         }
-        long saved = (long) ((double) nanos / work * treeWork) - treeNanos;
+        long withoutTrees = (long) ((double) nanos / work * treeWork);
+        if (treeWork > 0 && length == TRIAL && withoutTrees < CLEAR_GAIN * treeNanos) {
+            length = WARM_TRIAL;
+            return;
+        }
+        long saved = withoutTrees - treeNanos;
         treeNanos = 0;
         treeWork = 0;
         balance = Math.min(HIGHEST_BALANCE, balance + saved + nanos / PLAIN_TIME_PER_LOSS);

@@ -31,6 +31,18 @@ class TreeAccountTest {
     }
 
     @Test
+    void aColdStartOfThePlainEvaluatorDoesNotFavourTheTrees() {
+        int sinceTrees = 0;
+        for (int unit = 0; unit < UNITS; unit++) {
+            sinceTrees = account.usesTrees() ? 0 : sinceTrees + 1;
+            long plain = sinceTrees < 15 ? 2 * PLAIN : PLAIN;
+            now += account.usesTrees() ? 3 * PLAIN / 2 : plain;
+            account.count(1);
+        }
+        assertThat((double) now / (PLAIN * UNITS)).isLessThan(1.15);
+    }
+
+    @Test
     void theDecisionFollowsTheSearch() {
         assertThat(search(0.1)).isLessThan(0.103);
         assertThat(search(3.5)).isLessThan(1.2);
