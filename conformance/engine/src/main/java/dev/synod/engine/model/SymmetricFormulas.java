@@ -47,15 +47,14 @@ public final class SymmetricFormulas {
     private final List<Symbol> assumed = new ArrayList<>();
     private final Map<Symbol, Boolean> known = new HashMap<>();
 
-    /** Creates a test that refuses any choice which depends on the state. One thread uses it. */
+    /**
+     * Creates a test for one thread. It accepts choices if the order of model values has decided none so far. So its answers hold for the
+     * states in which the model's engine has evaluated a formula before.
+     */
     public SymmetricFormulas(Model model) {
-        this(model, false);
-    }
-
-    private SymmetricFormulas(Model model, boolean allowsChoices) {
         this.model = model;
         this.evaluator = new Evaluator(model.engine());
-        this.allowsChoices = allowsChoices;
+        this.allowsChoices = !model.engine().atoms().modelValueOrder().mayHaveMattered();
     }
 
     /**
@@ -68,8 +67,8 @@ public final class SymmetricFormulas {
         for (Keyword keyword : List.of(Keyword.INVARIANT, Keyword.PROPERTY, Keyword.CONSTRAINT, Keyword.ACTION_CONSTRAINT, Keyword.VIEW)) {
             configuration.names(keyword).forEach(name -> formulas.add(Model.formula(model.engine(), name)));
         }
-        SymmetricFormulas symmetric = new SymmetricFormulas(model, true);
-        return !model.symmetry().isEmpty() && model.liveness().isEmpty() && !model.engine().atoms().modelValueOrder().mayHaveMattered()
+        SymmetricFormulas symmetric = new SymmetricFormulas(model);
+        return !model.symmetry().isEmpty() && model.liveness().isEmpty()
                 && formulas.stream().allMatch(formula -> Exprs.free(formula).isEmpty() && symmetric.include(formula));
     }
 

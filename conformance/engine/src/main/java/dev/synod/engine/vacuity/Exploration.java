@@ -144,7 +144,7 @@ final class Exploration {
         return best;
     }
 
-    /** Follows random behaviours of at most so many states, and returns whether there was time for all. */
+    /** Follows random behaviours of at most so many steps, and returns whether there was time for all. */
     boolean simulate(long behaviours, int depth, long seed) {
         Random random = new Random(seed);
         begin();
@@ -152,7 +152,7 @@ final class Exploration {
             List<Node> choices = waiting;
             while (!choices.isEmpty() && !isOver()) {
                 Node node = choices.get(random.nextInt(choices.size()));
-                if (node.level() < depth) {
+                if (node.level() <= depth) {
                     choices = witnesses.expand(node);
                 } else {
                     witnesses.test(node, null);

@@ -7,6 +7,7 @@ import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Symbol;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -19,16 +20,14 @@ import org.jspecify.annotations.NullMarked;
 final class Invariance {
 
     private final Model model;
-    private final SymmetricFormulas symmetric;
 
     Invariance(Model model) {
         this.model = model;
-        this.symmetric = new SymmetricFormulas(model);
     }
 
-    /** Returns whether a formula has no CHOOSE that depends on the state, and no constant that a permutation changes. */
-    boolean underSymmetry(Expr formula) {
-        return model.symmetry().isEmpty() || symmetric.include(formula);
+    /** Returns whether some probes are symmetric in all states in which they have been evaluated. */
+    boolean underSymmetry(List<Probe> probes) {
+        return model.symmetry().isEmpty() || probes.stream().map(probe -> probe.formula).allMatch(new SymmetricFormulas(model)::include);
     }
 
     /** Returns whether the view lists every variable that a formula mentions. */

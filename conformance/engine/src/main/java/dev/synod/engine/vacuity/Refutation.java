@@ -76,11 +76,12 @@ final class Refutation {
                 return Optional.empty();
             }
             witnesses.unlimited();
-            boolean symmetric = reductions && probes.stream().allMatch(probe -> invariance.underSymmetry(probe.formula));
+            boolean symmetric = reductions && invariance.underSymmetry(probes);
             // A probe that the symmetry does not preserve may have its only witness in a state that the check has left out.
             if (reached.isPresent() && (symmetric || model.symmetry().isEmpty())) {
                 Pass pass = pass(reached.get(), probes, left);
-                if (pass == Pass.WITNESS) {
+                // The pass may have met the first choice that depends on the order.
+                if (pass == Pass.WITNESS || pass == Pass.END && !invariance.underSymmetry(probes)) {
                     continue;
                 } else if (pass == Pass.END) {
                     refute(probes, invariance);
@@ -92,6 +93,9 @@ final class Refutation {
                     counts -> { }));
             states = Math.max(states, result.distinct() - result.counts().queued());
             if (result.verdict() == SearchResult.Verdict.SAFE) {
+                if (symmetric && !invariance.underSymmetry(probes)) {
+                    continue;
+                }
                 refute(probes, invariance);
                 return Optional.empty();
             } else if (result.verdict() == SearchResult.Verdict.OUT_OF_TIME) {

@@ -172,6 +172,20 @@ class ModelVacuityTest {
     }
 
     @Test
+    void symmetryHidesNoWitnessOfAChoice() throws Exception {
+        assertFindings("""
+                CONSTANTS a, b
+                VARIABLE x
+                Init == x = {}
+                First == CHOOSE p \\in {a, b} \\cup x : TRUE
+                DropFirst == x = {First} /\\ x' = {}
+                DropOther == x = {a, b} \\ {First} /\\ x' = {}
+                Next == DropFirst \\/ DropOther \\/ \\E p \\in {a, b} : x' = {p}
+                S == Permutations({a, b})
+                """, "SYMMETRY S", null);
+    }
+
+    @Test
     void whatAViewHidesIsNotCalledNever() throws Exception {
         ModelVacuity analysis = load("""
                 CONSTANTS a, b
@@ -188,9 +202,9 @@ class ModelVacuityTest {
     @Test
     void aSimulationGivesItsNumberOfStates() throws Exception {
         ModelVacuity analysis = load(COUNTER + "Next == Step | P == x = 3 => s = \"busy\"", "INVARIANT P");
-        assertThat(messages(analysis.simulate(5, 3, 7, AMPLE)))
+        assertThat(messages(analysis.simulate(5, 2, 7, AMPLE)))
                 .containsExactly("in P, the antecedent `x = 3` is not true, in a sample of 3 states (seed 7)");
-        assertThat(analysis.simulate(5, 4, 7, AMPLE).gaps()).isEmpty();
+        assertThat(analysis.simulate(5, 3, 7, AMPLE).gaps()).isEmpty();
     }
 
     @Test
