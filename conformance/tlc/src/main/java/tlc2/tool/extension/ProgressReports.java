@@ -4,6 +4,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
+import tlc2.TLCGlobals;
 import tlc2.output.EC;
 import tlc2.output.MP;
 import tlc2.tool.AbstractChecker;
@@ -44,7 +45,8 @@ final class ProgressReports {
     }
 
     private static int during(Callable<Integer> search, Runnable report) throws Exception {
-        if (!Boolean.getBoolean(Launch.SUPERVISED)) {
+        // Without -tool, a person or a script reads the output, and expects TLC's own.
+        if (!Boolean.getBoolean(Launch.SUPERVISED) || !TLCGlobals.tool) {
             return search.call();
         }
         CountDownLatch ended = new CountDownLatch(1);
