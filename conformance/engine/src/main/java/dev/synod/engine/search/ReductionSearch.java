@@ -168,7 +168,8 @@ public final class ReductionSearch {
                     kept.add(node);
                 }
             }
-            if (visited == kept.size() || size(kept.size()) >= enough || isOver()) {
+            if (visited == kept.size() || StateStore.sizeForPacking(size(kept.size()), kept.size(), kept.size() - visited) >= enough
+                    || isOver()) {
                 return visited == kept.size() && visited < MOST_KEPT ? List.of() : kept;
             }
         }

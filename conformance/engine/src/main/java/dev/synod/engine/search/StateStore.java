@@ -159,7 +159,12 @@ final class StateStore implements AutoCloseable {
         SearchResult.Counts counts = search.counts();
         int weight = Math.min(HEAVIEST_STATE, 1 + plain.identity.group().size() / IMAGES_PER_STATE);
         long size = weight * Math.max(counts.distinct(), counts.generated() / stepsPerState);
-        return (counts.queued() * SHORT_QUEUE < counts.distinct() ? size / SHORT_QUEUE : size) >= budgets.packAfter();
+        return sizeForPacking(size, counts.distinct(), counts.queued()) >= budgets.packAfter();
+    }
+
+    /** Discounts the size of a search that may be nearly finished. */
+    static long sizeForPacking(long size, long distinct, long queued) {
+        return queued * SHORT_QUEUE < distinct ? size / SHORT_QUEUE : size;
     }
 
     /**
