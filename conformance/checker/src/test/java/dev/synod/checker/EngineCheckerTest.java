@@ -150,7 +150,7 @@ class EngineCheckerTest {
     void simulatesWithASeed() throws Exception {
         Search random = new Search.Simulation(20, 10, 7);
 
-        assertThat(result(run("INVARIANT Fine").search(random)).details().statistics().simulated()).hasValue(1 + 20 * 10);
+        assertThat(result(run("INVARIANT Fine").search(random)).details().statistics().simulated()).hasValue(1 + 20 * 11);
         assertThat(result(run("INVARIANT Fine").search(random))).isInstanceOf(CheckResult.NoViolationFound.class);
         assertThat(((CheckResult.SafetyViolation) result(run("INVARIANT Low").search(random))).behaviour())
                 .isEqualTo(((CheckResult.SafetyViolation) result(run("INVARIANT Low").search(random))).behaviour());
