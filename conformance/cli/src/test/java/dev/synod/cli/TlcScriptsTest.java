@@ -33,6 +33,8 @@ class TlcScriptsTest {
             Grows == [][x' > x]_x
             Moves == <>High
             Stays == <>[]High
+            Endless == x' = x + 1
+            Brief == TLCGet("duration") < 3
             ====
             """;
 
@@ -72,6 +74,20 @@ class TlcScriptsTest {
     @MethodSource("cases")
     void tlcPrintsTheSame(Case expected) throws IOException {
         assertThat(tlc(expected.config()).ending(expected.status())).contains(expected.message());
+    }
+
+    @Tag("sweep")
+    @Test
+    void aLongerSearchPrintsNoWarningsOfProgress() throws IOException {
+        assertThat(tlc("INIT Init NEXT Endless CONSTRAINT Brief").ending(0)).contains("No error has been found")
+                .doesNotContain("Warning: Progress");
+    }
+
+    @Tag("sweep")
+    @Test
+    void aLocalSearchListensOnNoPort() throws IOException {
+        assertThat(tlc("SPECIFICATION Spec", "-Dsun.rmi.transport.tcp.logLevel=BRIEF").ending(0)).contains("create server socket")
+                .doesNotContainPattern("listening on port [1-9]");
     }
 
     @Test

@@ -11,8 +11,8 @@ final class Extensions {
     private static final String OURS = "tlc2/tool/extension/";
     private static final List<String> CLASSES = List.of("Aliases", "Call", "ChiSquare", "CollectionOperators", "Contexts", "Effects",
             "Environment", "GraphOperators", "HeadStart", "JsonNumber", "JsonOperators", "Launch", "Levels", "LogLines", "Members",
-            "Notifications", "NumericOperators", "Operator", "Overrides", "Periodic", "Possible", "Postconditions", "ProgressReports",
-            "Registers", "SearchFacts", "Startup", "Steps", "SystemOperators", "TemporalFormulas", "WorkerSteps");
+            "NoRemoteCalls", "Notifications", "NumericOperators", "Operator", "Overrides", "Periodic", "Possible", "Postconditions",
+            "ProgressReports", "Registers", "SearchFacts", "Startup", "Steps", "SystemOperators", "TemporalFormulas", "WorkerSteps");
 
     private static final String TOOL = "tlc2/tool/impl/Tool";
     private static final String PROCESSOR = "tlc2/tool/impl/SpecProcessor";
@@ -46,6 +46,7 @@ final class Extensions {
         return List.of(
                 new Prologue("tla2sany/drivers/SANY", "frontEndInitialize", "(Ltla2sany/modanalyzer/SpecObj;Ljava/io/PrintStream;)V", 0,
                         ours, "parser"),
+                new Prologue("tlc2/TLC", "main", "([Ljava/lang/String;)V", 0, OURS + "NoRemoteCalls", "install"),
                 new Prologue("tlc2/tool/Worker", "run", "()V", 1, OURS + "HeadStart", "await"),
                 new Prologue(recorder, "message", "(Ljava/lang/String;)Ljava/lang/String;", 1, ours, "message"),
                 new Prologue(recorder, "progress", "(ZIJJJJJ)V", 0, ours, "progress"),
