@@ -9,6 +9,7 @@ import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.ProgressListener;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +55,8 @@ class ValidSymmetryTest {
             true  ; Any1({n[p] : p \\in P}) = Max({n[p] : p \\in P})
             true  ; \\A p \\in P : n[CHOOSE q \\in P : q = p] < 4
             true  ; TLCGet("level") < 4
+            true  ; Assert(DOMAIN n = P, "lost")
+            false ; \\E p \\in P : p \\in DOMAIN n \\/ Assert(FALSE, "lost")
             false ; n[A] = 1
             false ; \\E p \\in {A, B} : n[p] = 1
             false ; n[First] = 1
@@ -69,6 +72,13 @@ class ValidSymmetryTest {
             """)
     void aGuardDecides(boolean valid, String condition) throws Exception {
         assertThat(isShownValid(condition, "Condition", "")).isEqualTo(valid);
+    }
+
+    @Test
+    void allAlternativesOfAnActionReachTheirAssertions() throws Exception {
+        String step = "(\\E p \\in P : Assert(n[p] < 4, 0) /\\ n' = [n EXCEPT ![p] = 1])";
+        assertThat(isShownValid("TRUE", step, "")).isTrue();
+        assertThat(isShownValid("TRUE", "UNCHANGED n /\\ " + step, "")).isFalse();
     }
 
     @ParameterizedTest

@@ -1,7 +1,6 @@
 package dev.synod.engine.model;
 
 import dev.synod.engine.Evaluator;
-import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.LimitException;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -63,13 +63,18 @@ public final class SymmetricFormulas {
      * The initial states need not be symmetric.
      */
     public static boolean justifySearch(Model model, Configuration configuration) {
-        List<Expr> formulas = new ArrayList<>(model.behaviour().next().stream().map(Item::expr).toList());
-        for (Keyword keyword : List.of(Keyword.INVARIANT, Keyword.PROPERTY, Keyword.CONSTRAINT, Keyword.ACTION_CONSTRAINT, Keyword.VIEW)) {
-            configuration.names(keyword).forEach(name -> formulas.add(Model.formula(model.engine(), name)));
+        if (model.symmetry().isEmpty() || !model.liveness().isEmpty()) {
+            return false;
         }
         SymmetricFormulas symmetric = new SymmetricFormulas(model);
-        return !model.symmetry().isEmpty() && model.liveness().isEmpty()
-                && formulas.stream().allMatch(formula -> Exprs.free(formula).isEmpty() && symmetric.include(formula));
+        Stream<Expr> checks = Stream.of(Keyword.INVARIANT, Keyword.PROPERTY, Keyword.CONSTRAINT, Keyword.ACTION_CONSTRAINT, Keyword.VIEW)
+                .flatMap(keyword -> configuration.names(keyword).stream()).map(name -> Model.formula(model.engine(), name));
+        return model.behaviour().next().stream().allMatch(next -> symmetric.behavesAlike(next.expr(), true))
+                && checks.allMatch(check -> symmetric.behavesAlike(check, false));
+    }
+
+    private boolean behavesAlike(Expr formula, boolean isNext) {
+        return Exprs.free(formula).isEmpty() && include(formula) && !SkippedAssertions.mayBeIn(formula, isNext);
     }
 
     /** Returns true only if the value of an expression in a permuted state is the permuted value. */

@@ -136,7 +136,8 @@ final class Refutation {
     }
 
     private ReachedStates.Test test(Probe probe) {
-        return new ReachedStates.Test(new Model.Check("a probe", denial(probe, List.of())), probe.mode == Probe.Mode.STATE && isConstrained());
+        Model.Check denied = new Model.Check("a probe", denial(probe, List.of()));
+        return new ReachedStates.Test(denied, probe.mode == Probe.Mode.STATE && isConstrained());
     }
 
     /** Takes the constraints, if the formula is also tested on states outside of them, which take no steps. */
