@@ -58,6 +58,12 @@ record LogCursor(Expr log, @Nullable Variable variable, List<Integer> offsets) {
         return Optional.ofNullable(events(evaluator).get(IntValue.of(counter + offset)));
     }
 
+    /** Returns whether an event is the furthest that a step reads at a value of the counter. Equal events are on different lines. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean isAhead(Value event, long counter, Evaluator evaluator) {
+        return events(evaluator).get(IntValue.of(counter + furthestOffset())) == event;
+    }
+
     int furthestOffset() {
         return offsets.get(offsets.size() - 1);
     }

@@ -110,10 +110,9 @@ final class Rejection {
             return Optional.of(Finding.of(FindingKind.UNCONSUMED_LOG, read, "the log is empty, so no event was checked",
                     "Check the file, and any filter that the module applies to it"));
         }
-        List<Reached> states = furthest.states();
-        boolean missesLast = furthest.position() + log.furthestOffset() < length;
-        // Some specifications end with their counter on the last event. No step then tries to match it.
-        return due(states.get(0)).filter(event -> missesLast || examine(states).filter(found -> found.matches() == 0).isPresent())
+        // The last step began one position before the furthest state.
+        boolean missesLast = furthest.position() - 1 + log.furthestOffset() < length;
+        return due(furthest.states().get(0)).filter(event -> missesLast)
                 .map(event -> model.engine().inputs().placeOf(event).map(place -> "at " + place).orElseGet(() -> ValueText.brief(event)))
                 .map(event -> Finding.of(FindingKind.UNCONSUMED_LOG, read,
                         "no behaviour gets past the event " + event + ", so the rest of the log was not checked",
@@ -145,7 +144,10 @@ final class Rejection {
     }
 
     private Optional<Finding> finding(RejectedEvent.Found found) {
-        Optional<Value> event = cursor.isPresent() ? due(found.from()) : Optional.of(found.event());
+        // A step may test the next state against the next event.
+        Optional<Value> ahead = found.tested()
+                .filter(value -> cursor.isPresent() && cursor.get().isAhead(value, position(found.from()), evaluator));
+        Optional<Value> event = cursor.isPresent() ? ahead.or(() -> due(found.from())) : Optional.of(found.event());
         return event.flatMap(value -> finding(found, "the event" + model.engine().inputs().placeOf(value).map(" at "::concat).orElse("")
                 + ", in state " + found.from().level() + ":\n" + Cause.shortened(ValueText.of(value))));
     }

@@ -63,6 +63,8 @@ class TraceSpecificationsTest {
             Zero == stock = 0 /\\ at = 0
             After == at < Len(Log) /\\ at' = at + 1 /\\ (at > 0 => Log[at].op # "close") /\\ Matches(Log[at'])
             Pairs == at < Len(Log) /\\ Log[at].n + Log[at + 1].n > 0 /\\ at' = at + 1 /\\ UNCHANGED stock
+            Short == at < Len(Log) /\\ Step
+            Peeks == Log[at].n > 0 /\\ at < Len(Log) /\\ Log[at + 1].op # "any" /\\ at' = at + 1 /\\ UNCHANGED stock
             Table == stock < Log[at].n /\\ Buy(1) /\\ at' \\in 1..(Len(Log) - 2)
             Prices == at < 3 /\\ Buy(Log[at].n) /\\ at' = at + 1
             Few == stock < Len(Log)
@@ -199,6 +201,17 @@ class TraceSpecificationsTest {
     void neighbouringEventsAndSilentStepsDoNotMoveTheRejection(String behaviour) throws Exception {
         assertThat(rejection(byEngine("CHECK_DEADLOCK FALSE POSTCONDITION Accepted INIT " + behaviour, OVERSOLD)))
                 .containsSubsequence("no step matches the event at log.ndjson:5, in state 3", "stock >= n");
+    }
+
+    @Test
+    void aLogIsConsumedIfAStepHasReadItsLastEvent() throws Exception {
+        assertThat(unconsumed(byEngine("INIT Init NEXT Short CHECK_DEADLOCK FALSE", GOOD))).contains("log.ndjson:6");
+        assertThat(unconsumed(byEngine("INIT Init NEXT Peeks CHECK_DEADLOCK FALSE", GOOD))).isEmpty();
+    }
+
+    @Test
+    void aStepThatFailsOnTheNextEventNamesThatOne() throws Exception {
+        assertThat(rejection(byEngine("INIT Init NEXT Peeks", OPEN))).contains("no step matches the event at log.ndjson:5");
     }
 
     @Test

@@ -33,10 +33,11 @@ public final class RejectedEvent {
      * An event and why no step matches it.
      *
      * @param event   the first that the closest step reads
+     * @param tested  the first that its false conjunct reads
      * @param from    the state before that step
      * @param matches the number of different states after steps that do match it. If there are any, there are no causes
      */
-    public record Found(Value event, Reached from, int matches, List<Culprit> causes) {
+    public record Found(Value event, Optional<Value> tested, Reached from, int matches, List<Culprit> causes) {
     }
 
     /** A state with its level. */
@@ -113,13 +114,19 @@ public final class RejectedEvent {
     private Optional<Found> result() {
         LogEvents.Event matched = furthestMatch.event();
         if (matched != null && (isPast != null || furthestMatch.onEvent() >= furthestEnd.onEvent())) {
-            return Optional.of(new Found(matched.value(), closestFrom, matching.size(), List.of()));
+            return Optional.of(new Found(matched.value(), Optional.empty(), closestFrom, matching.size(), List.of()));
         }
         return closest.values().stream().findFirst().map(first -> first.progress().event()).map(event -> {
             List<Culprit> causes = closest.values().stream().filter(end -> event.equals(end.progress().event()))
                     .limit(MOST_CAUSES).map(this::culprit).toList();
-            return new Found(event.value(), closestFrom, 0, causes);
+            return new Found(event.value(), testedAt(closest.values().iterator().next()), closestFrom, 0, causes);
         });
+    }
+
+    private Optional<Value> testedAt(DeadEnd end) {
+        Item conjunct = end.goal().formula();
+        evaluator.watch().level(end.level());
+        return new LogEvents(end.step()).readBy(conjunct.expr(), conjunct.context()).map(LogEvents.Event::value);
     }
 
     private Culprit culprit(DeadEnd end) {
