@@ -20,10 +20,15 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class Quantifier {
+    /** After so many loops in a row in which no element has decided, as in an invariant, the next is expected to end alike. */
+    private static final int LONG_RUN = 256;
+
     private final Unit.Pattern pattern;
     private final Term body;
     private final boolean wanted;
     private final Position position;
+    /** The length of that run; negative once an element has decided. Threads may lose counts. */
+    private int undecided;
 
     /** Takes the value of the body that decides. */
     Quantifier(Unit.Pattern pattern, Term body, boolean wanted, Position position) {
@@ -101,6 +106,34 @@ final class Quantifier {
         if (!(set instanceof ArraySet array)) {
             return findLazily(f, set);
         }
+        if (undecided >= LONG_RUN && f.recorder == null && f.watch.isStrict() && noneDecides(f, array)) {
+            return false;
+        }
+        boolean found = findInOrder(f, array);
+        if (undecided >= 0 && (found || undecided < LONG_RUN)) {
+            undecided = found ? -1 : undecided + 1;
+        }
+        return found;
+    }
+
+    /** Tries the elements without sorting them. Their order does not matter if each is defined and none decides. */
+    private boolean noneDecides(Frame f, ArraySet set) {
+        f.watch.tick();
+        try {
+            for (int i = 0; i < set.size(); i++) {
+                pattern.bind(f, set.get(i));
+                if (body.test(f) == wanted) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (EvalException e) {
+            undecided = -1;
+            return false;
+        }
+    }
+
+    private boolean findInOrder(Frame f, ArraySet array) {
         Value[] ordered = f.watch.isStrict() ? Order.of(array) : null;
         EvalException failure = null;
         f.watch.tick();

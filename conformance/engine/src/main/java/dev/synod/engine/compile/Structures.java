@@ -37,11 +37,40 @@ final class Structures {
         if (unit.traced) {
             return TracedTerms.index(function, argument);
         } else if (argument instanceof Term.Fixed fixed) {
-            Value key = fixed.value();
-            return function instanceof Term.Slot slot ? f -> apply(f.slots[slot.index()], key, at) : f -> apply(function.eval(f), key, at);
+            return new FixedKey(function, fixed.value(), at);
         }
         return argument instanceof Term.Slot slot ? f -> apply(function.eval(f), f.slots[slot.index()], at)
                 : f -> apply(function.eval(f), argument.eval(f), at);
+    }
+
+    /** An application to a known argument, such as a record's field. Most records at one place have the same fields. */
+    private static final class FixedKey implements Term {
+        private final Term function;
+        private final Value key;
+        private final Position at;
+        /** The index of the key in the first record that had it. It is only a guess, so threads may race to set it. */
+        private int index = -1;
+
+        FixedKey(Term function, Value key, Position at) {
+            this.function = function;
+            this.key = key;
+            this.at = at;
+        }
+
+        @Override
+        @SuppressWarnings("ReferenceEquality")
+        public Value eval(Frame f) {
+            Value whole = function instanceof Term.Slot slot ? f.slots[slot.index()] : function.eval(f);
+            if (whole instanceof MapValue map) {
+                int guess = index;
+                if (guess < 0) {
+                    index = map.domain().indexOf(key);
+                } else if (guess < map.domain().size() && map.domain().get(guess) == key) {
+                    return map.values()[guess];
+                }
+            }
+            return apply(whole, key, at);
+        }
     }
 
     private static Value apply(Value function, Value argument, Position at) {

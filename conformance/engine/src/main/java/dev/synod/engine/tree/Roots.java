@@ -12,6 +12,8 @@ import dev.synod.engine.trace.Untraceable;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Value;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.resolved.Expr;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -116,10 +118,18 @@ public final class Roots {
         ForkingProgram known = plain[formula];
         if (known == null) {
             Item item = formulas.get(formula).item();
-            known = item.context().forking(item.expr(), aim, false);
+            boolean isPredicate = aim == ForkingProgram.Aim.FALSITY || aim == ForkingProgram.Aim.VIOLATION;
+            boolean isWhole = all.stream().anyMatch(root -> root.formula() == formula && root.path().length == 0);
+            known = item.context().forking(isPredicate && isWhole ? undivided(item.expr()) : item.expr(), aim, false);
             plain[formula] = known;
         }
         return known;
+    }
+
+    /** Returns an equivalent predicate that has no alternatives. Its loops are faster, and remember their results. */
+    private static Expr undivided(Expr predicate) {
+        Expr truth = new Expr.Op(Builtin.TRUE, List.of(), predicate.position());
+        return new Expr.Op(Builtin.EQUIVALENT, List.of(predicate, truth), predicate.position());
     }
 
     /** Records the reads of a tree. Another thread sees them by the time that it gets a state for which they were made. */

@@ -28,6 +28,7 @@ class SkippedChecksTest {
             INVARIANT Unmarked Typed CONSTRAINT Never ; SAFE      ; ''
             INVARIANT Unmarked Typed CONSTRAINT Late  ; INVARIANT ; Unmarked
             INVARIANT Typed Prompt CONSTRAINT Never   ; INVARIANT ; Prompt
+            INVARIANT Each                            ; INVARIANT ; Each
             INVARIANT Small CONSTRAINT Shallow        ; SAFE      ; ''
             """)
     void theVerdictIsThatOfAllChecks(String checks, SearchResult.Verdict verdict, String reason) throws Exception {
@@ -47,6 +48,7 @@ class SkippedChecksTest {
                 Typed == x \\in Nat
                 Below == x < 300
                 Small == x < 150
+                Each == \\A i \\in 1..3 : \\A r \\in {[n |-> x], [m |-> 0, n |-> x + i], [n |-> 0, o |-> 999]} : r.n < 190
                 Unmarked == y < 2
                 Never == y = 0
                 Late == y = 0 \\/ TLCGet("level") > 150
