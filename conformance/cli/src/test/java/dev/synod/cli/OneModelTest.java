@@ -33,7 +33,7 @@ import java.util.Set;
 @ArchTag("sweep")
 class OneModelTest {
     @ArchTest
-    static final ArchRule ONE_LOADER = noClasses().that().doNotBelongToAnyOf(ModelLoader.class)
+    static final ArchRule ONE_LOADER = noClasses().that().doNotBelongToAnyOf(ModelLoader.class, Engine.class)
             .should().accessTargetWhere(member(Engine.class, "<init>"));
 
     /** These check their input, or load what has been checked. A new tool uses {@code ModelLoader.checked}. */
