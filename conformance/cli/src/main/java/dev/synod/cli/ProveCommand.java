@@ -19,6 +19,7 @@ import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.Severity;
+import dev.synod.tlc.UnsupportedByToolException;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.WorkFiles;
 import java.io.IOException;
@@ -174,6 +175,11 @@ final class ProveCommand implements Callable<Integer> {
             }
             try {
                 statuses.add(check(prover, module, out));
+            } catch (UnsupportedByToolException e) {
+                notices().println(("unknown: " + e.getMessage()).indent(2).stripTrailing());
+                notices().flush();
+                report.end(ProofVerdict.UNKNOWN);
+                statuses.add(ExitCode.UNDECIDED);
             } catch (UnusableInputException e) {
                 if (modules.size() == 1) {
                     throw e;

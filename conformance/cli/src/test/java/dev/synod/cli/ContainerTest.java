@@ -114,7 +114,8 @@ class ContainerTest {
 
     @Test
     void aPlatformWithoutZ3IsNamed() throws Exception {
-        assertThat(synod("-Dos.arch=riscv64", "prove", "M_proof.tla").ending(2)).contains("Z3", "riscv64").doesNotContain("\tat ");
+        assertThat(synod("-Dos.arch=riscv64", "prove", "M_proof.tla").ending(3)).contains("unknown", "Z3", "riscv64", "GCC 12")
+                .doesNotContain("\tat ");
     }
 
     @Test

@@ -3,11 +3,12 @@ package dev.synod.maven;
 import dev.synod.tlc.check.RunOptions;
 import java.io.File;
 import java.nio.file.Path;
+import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /** Model-checks specifications and writes each model's state graph as Graphviz DOT, and as SVG if it is small. */
-@Mojo(name = "graph", requiresProject = false, threadSafe = true)
+@Mojo(name = "graph", defaultPhase = LifecyclePhase.VERIFY, requiresProject = false, threadSafe = true)
 public final class GraphMojo extends AbstractModelsMojo {
 
     /** The directory for the graphs. If not set: {@code graphs} in the directory for recorded results. */

@@ -18,6 +18,7 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.ModuleReport;
 import dev.synod.tlc.ModuleReport.Status;
+import dev.synod.tlc.UnsupportedByToolException;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.process.ModuleTools;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.inject.Inject;
 import org.apache.maven.plugin.descriptor.PluginDescriptor;
+import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.eclipse.aether.RepositorySystem;
@@ -37,7 +39,7 @@ import org.eclipse.aether.RepositorySystem;
  * Checks every module that has a proof: by induction, or step by step. Results are cached. If the TLA+ proof manager is installed, it
  * checks the written proofs of the modules that are not named {@code X_proof.tla}.
  */
-@Mojo(name = "prove", requiresProject = false, threadSafe = true)
+@Mojo(name = "prove", defaultPhase = LifecyclePhase.VERIFY, requiresProject = false, threadSafe = true)
 public final class ProveMojo extends AbstractModulesMojo {
 
     /** The command that runs the proof manager. */
@@ -86,6 +88,8 @@ public final class ProveMojo extends AbstractModulesMojo {
         }
         try {
             return prove(module, attempt);
+        } catch (UnsupportedByToolException e) {
+            return report(module, Status.UNDECIDED, e.getMessage());
         } catch (UnusableInputException e) {
             return report(module, Status.WRONG, e.getMessage());
         }

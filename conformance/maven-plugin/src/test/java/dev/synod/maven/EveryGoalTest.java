@@ -63,6 +63,15 @@ class EveryGoalTest {
                 .containsExactlyInAnyOrderElementsOf(goals);
     }
 
+    /** Maven drops a bound goal without a phase, and says nothing. */
+    @Test
+    void everyGoalThatChecksSomethingHasAPhase() throws IOException {
+        List<String> withoutPhase = Pattern.compile("(?s)<mojo>\\s*<goal>(\\w+)</goal>(.*?)<implementation>")
+                .matcher(Files.readString(Path.of("target/classes/META-INF/maven/plugin.xml"))).results()
+                .filter(goal -> !goal.group(2).contains("<phase>")).map(goal -> goal.group(1)).toList();
+        assertThat(withoutPhase).contains("step").isSubsetOf("adopt", "help", "run", "step", "typeset");
+    }
+
     @TestFactory
     @Tag("sweep")
     Stream<DynamicTest> cells() throws IOException {

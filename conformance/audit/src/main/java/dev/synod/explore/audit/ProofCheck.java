@@ -19,6 +19,7 @@ import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.sany.ProofReader;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.KitFingerprint;
+import dev.synod.tlc.UnsupportedByToolException;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import java.io.IOException;
@@ -65,7 +66,7 @@ final class ProofCheck {
                 new ProofResults(work).begin(module, library).record(Result.REFUTED);
                 report(what, Result.REFUTED, findings);
             }
-        } catch (UnusableInputException e) {
+        } catch (UnusableInputException | UnsupportedByToolException e) {
             // The whole check reports this, or has another way to prove the module.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -87,6 +88,9 @@ final class ProofCheck {
                 ProofCache.add(passed);
             }
             report(what, result, findings);
+        } catch (UnsupportedByToolException e) {
+            findings.add(new Finding(what, "UNKNOWN: Z3 cannot be loaded", Grade.UNDECIDED));
+            findings.explain(String.valueOf(e.getMessage()));
         } catch (UnusableInputException e) {
             findings.add(new Finding(what, "FAILED: it is invalid", Grade.WRONG));
             findings.explain(String.valueOf(e.getMessage()));

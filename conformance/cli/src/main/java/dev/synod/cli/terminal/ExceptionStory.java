@@ -4,6 +4,7 @@ import dev.synod.replay.source.SpecException;
 import dev.synod.runtime.FailedMachineException;
 import dev.synod.runtime.values.InvalidMachineException;
 import dev.synod.step.StepException;
+import dev.synod.tlc.UnsupportedByToolException;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.trace.TraceFormatException;
 import java.io.IOException;
@@ -26,6 +27,10 @@ public final class ExceptionStory implements CommandLine.IExecutionExceptionHand
                 || cause instanceof SpecException) {
             line.getErr().println("synod: " + cause.getMessage());
             return ExitCode.UNUSABLE.status();
+        }
+        if (cause instanceof UnsupportedByToolException) {
+            line.getErr().println("synod: " + cause.getMessage());
+            return ExitCode.UNDECIDED.status();
         }
         if (cause instanceof StepException stopped) {
             line.getErr().println("synod: " + cause.getMessage());

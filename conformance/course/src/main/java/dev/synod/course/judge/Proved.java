@@ -2,6 +2,7 @@ package dev.synod.course.judge;
 
 import dev.synod.course.submission.SpecificationProcess;
 import dev.synod.tlc.TlaSource;
+import dev.synod.tlc.UnsupportedByToolException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,10 +50,10 @@ final class Proved implements Judge {
         return refused;
     }
 
-    /** Returns the finding for a module that is in error; or an undecided one if the time ran out, as it may for a right one. */
+    /** Returns the finding for a module that is in error; or an undecided one if the time ran out or Z3 cannot be loaded. */
     static Finding unusable(SpecificationProcess.NoAnswerException e) {
         Finding finding = SubmittedRuns.unusable(e);
-        return e.isOutOfTime() ? Finding.undecided(finding.story()) : finding;
+        return e.isOutOfTime() || e.getCause() instanceof UnsupportedByToolException ? Finding.undecided(finding.story()) : finding;
     }
 
     private static Finding judged(Case one) {

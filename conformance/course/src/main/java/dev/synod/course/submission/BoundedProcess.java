@@ -50,11 +50,11 @@ final class BoundedProcess implements Closeable {
         watch.start();
     }
 
-    /** Starts the command in that folder, without this program's environment. */
-    static BoundedProcess start(List<String> command, java.nio.file.Path folder, Limits limits) throws IOException {
+    /** Starts the command in that folder, without this program's environment except for the variables named. */
+    static BoundedProcess start(List<String> command, java.nio.file.Path folder, Limits limits, String... kept) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().clear();
+        builder.environment().keySet().retainAll(List.of(kept));
         return new BoundedProcess(ChildProcesses.start(builder), limits);
     }
 

@@ -19,6 +19,7 @@ import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.replay.validated.TraceText;
 import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.tlc.UnsupportedByToolException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.TraceReader;
@@ -95,6 +96,7 @@ public final class SpecificationHost {
             String why = e instanceof StackOverflowError ? "a recursive definition does not terminate" : String.valueOf(e.getMessage());
             return Wire.frame(out -> {
                 out.writeBoolean(false);
+                out.writeBoolean(e instanceof UnsupportedByToolException);
                 Wire.text(out, why);
             });
         }

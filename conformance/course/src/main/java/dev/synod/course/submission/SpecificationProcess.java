@@ -4,6 +4,7 @@ import dev.synod.course.refinement.Comparison;
 import dev.synod.course.refinement.OwnRun;
 import dev.synod.course.sandbox.Wire;
 import dev.synod.prove.ProofVerdict;
+import dev.synod.tlc.UnsupportedByToolException;
 import dev.synod.trace.Printable;
 import dev.synod.trace.Value;
 import java.io.Closeable;
@@ -60,7 +61,8 @@ public final class SpecificationProcess implements Closeable {
         }
 
         private NoAnswerException(Exception cause) {
-            super(Printable.line(cause.getMessage()), cause);
+            super(cause instanceof UnsupportedByToolException ? Printable.lines(cause.getMessage())
+                    : Printable.line(cause.getMessage()), cause);
         }
 
         /** Returns whether the limit of processor time was reached. */
@@ -310,7 +312,9 @@ public final class SpecificationProcess implements Closeable {
             }
             try (DataInputStream in = Wire.open(process.ask(question))) {
                 if (!in.readBoolean()) {
-                    throw new NoAnswerException(Wire.text(in));
+                    boolean unsupported = in.readBoolean();
+                    String why = Wire.text(in);
+                    throw unsupported ? new NoAnswerException(new UnsupportedByToolException(why)) : new NoAnswerException(why);
                 }
                 return reading.read(in);
             }
@@ -321,13 +325,15 @@ public final class SpecificationProcess implements Closeable {
     }
 
     private BoundedProcess start() throws IOException {
+        // Z3 is unpacked there, and may need a C++ library from LD_LIBRARY_PATH.
+        Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
         return BoundedProcess.start(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + limits.megabytes() + "m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData",
                 // Growing the heap or the space for classes takes full collections. Java's warnings must stay out of the answers.
                 "-Xms" + limits.megabytes() + "m", "-XX:MetaspaceSize=256m", "-XX:+IgnoreUnrecognizedVMOptions",
                 "-XX:+UseTransparentHugePages", "-Xlog:disable", "-XX:+DisplayVMOutputToStderr",
-                "-Dfile.encoding=UTF-8", "-cp", classPath(), SpecificationHost.class.getName()),
-                Path.of(System.getProperty("java.io.tmpdir")), limits);
+                "-Dfile.encoding=UTF-8", "-Djava.io.tmpdir=" + temporary, "-cp", classPath(), SpecificationHost.class.getName()),
+                temporary, limits, "LD_LIBRARY_PATH");
     }
 
     /** Returns where this program has its classes from; inside of Maven that is not what Java was started with. */

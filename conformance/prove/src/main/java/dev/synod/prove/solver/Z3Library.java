@@ -2,13 +2,19 @@ package dev.synod.prove.solver;
 
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Version;
-import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.UnsupportedByToolException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /** Opens Z3, whose native library exists for some platforms only. */
 @NullMarked
 public final class Z3Library {
+
+    /** The versions are those that the libraries in the jar of z3-turnkey name. */
+    private static final String REQUIREMENTS = """
+            Z3 needs Linux with glibc 2.34 and the C++ library of GCC 12 (on ARM64, GCC 11), macOS 13, or Windows on x86, \
+            and a java.io.tmpdir that allows executables.
+            If only the C++ library is older, as on RHEL 9, put the directory of a newer one into LD_LIBRARY_PATH.""";
 
     private Z3Library() {
     }
@@ -23,16 +29,19 @@ public final class Z3Library {
         return loading(Version::getFullVersion);
     }
 
-    /** Returns what needs the native library, or explains why it cannot be loaded. */
+    /**
+     * Returns what needs the native library.
+     *
+     * @throws UnsupportedByToolException if it cannot be loaded. The input is not at fault, so the proof is unknown
+     */
     static <T> T loading(Supplier<T> use) {
         try {
             return use.get();
         } catch (LinkageError e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new UnusableInputException("the solver Z3", "that it cannot be loaded on " + System.getProperty("os.name") + " "
-                    + System.getProperty("os.arch") + " (" + cause.getMessage() + ")",
-                    "Linux with glibc, macOS or Windows, on x86-64 or ARM64, and a temporary directory that allows executables",
-                    "check proofs on such a machine, or set java.io.tmpdir; all other commands work without Z3");
+            throw new UnsupportedByToolException("the proof was not checked, because Z3 cannot be loaded on "
+                    + System.getProperty("os.name") + " " + System.getProperty("os.arch")
+                    + " (" + cause.getMessage() + ").\n" + REQUIREMENTS);
         }
     }
 }

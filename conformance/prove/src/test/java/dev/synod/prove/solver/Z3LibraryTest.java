@@ -2,7 +2,7 @@ package dev.synod.prove.solver;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.UnsupportedByToolException;
 import org.junit.jupiter.api.Test;
 
 class Z3LibraryTest {
@@ -11,6 +11,6 @@ class Z3LibraryTest {
     void aPlatformWithoutZ3GetsAMessage() {
         assertThatThrownBy(() -> Z3Library.loading(() -> {
             throw new ExceptionInInitializerError(new UnsupportedOperationException("no library for riscv64"));
-        })).isInstanceOf(UnusableInputException.class).hasMessageContainingAll("Z3", "no library for riscv64", "work without Z3");
+        })).isInstanceOf(UnsupportedByToolException.class).hasMessageContainingAll("Z3", "no library for riscv64", "GCC 12");
     }
 }
