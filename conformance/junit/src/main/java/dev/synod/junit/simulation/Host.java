@@ -21,7 +21,7 @@ public interface Host<M> extends Executor {
     /** Returns the names of all nodes, including this one. */
     List<String> nodes();
 
-    /** Sends a message, which is subject to the run's faults. */
+    /** Sends a message, which has its own fate. With {@link SimulationTest#crashAfterSend}, it may throw an error. */
     void send(String to, M message);
 
     /** Runs a task one millisecond later, unless the node crashes first. Tasks run in the order of their submission. */

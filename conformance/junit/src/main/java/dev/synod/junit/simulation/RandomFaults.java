@@ -7,6 +7,7 @@ import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.system.Chance;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -17,12 +18,13 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param requestRate the probability of a client's request in a millisecond
  * @param lateness    the longest delay of a late duplicate; zero if there are none
+ * @param sendCrash   the probability that a node crashes directly after a send
  * @param start       the time before which nothing is drawn
  */
 @NullMarked
-record RandomFaults(FaultDraws draws, double requestRate, int lateness, Chance chance, long start) {
+record RandomFaults(FaultDraws draws, double requestRate, int lateness, double sendCrash, Chance chance, long start) {
     static RandomFaults none() {
-        return new RandomFaults(new FaultDraws(FaultPlan.NONE), 0, 0, new Chance(0), 0);
+        return new RandomFaults(new FaultDraws(FaultPlan.NONE), 0, 0, 0, new Chance(0), 0);
     }
 
     /** Returns the crashes, partitions and requests up to a time. */
@@ -56,14 +58,33 @@ record RandomFaults(FaultDraws draws, double requestRate, int lateness, Chance c
         }
     }
 
-    /** Returns the faults of what one node sends to another at a time. The delay of the first copy follows from the schedule's seed. */
-    List<Event> ofLink(List<String> link, long time) {
-        if (time < start) {
+    /**
+     * Returns the faults of one message.
+     *
+     * @param first whether it is the first on its link at this time, whose delay follows from the schedule's seed
+     */
+    List<Event> ofMessage(List<String> link, long time, boolean first) {
+        if (time < start || draws.plan().equals(FaultPlan.NONE)) {
             return List.of();
         }
         List<Integer> delays = draws.delays(chance);
-        return delays.isEmpty() ? List.of(new Event(Kind.LOSE, link, time, 0)) : delays.stream().skip(1)
-                .map(delay -> new Event(Kind.DUPLICATE, link, time, lateness > 0 && chance.oneIn(2) ? chance.between(1, lateness) : delay))
-                .toList();
+        if (delays.isEmpty()) {
+            return List.of(new Event(Kind.LOSE, link, time, 0));
+        }
+        List<Event> faults = new ArrayList<>();
+        if (!first) {
+            faults.add(new Event(Kind.DELAY, link, time, delays.get(0)));
+        }
+        for (int delay : delays.subList(1, delays.size())) {
+            boolean late = lateness > 0 && chance.oneIn(2);
+            faults.add(new Event(Kind.DUPLICATE, link, time, late ? chance.between(1, lateness) : delay));
+        }
+        return faults;
+    }
+
+    /** Returns the crash of a node that has just sent a message, if there is one. */
+    Optional<Event> afterSend(String node, long time) {
+        return time >= start && chance.happens(sendCrash)
+                ? Optional.of(new Event(Kind.CRASH, List.of(node), time, draws.downtime(chance))) : Optional.empty();
     }
 }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.NullMarked;
 public record Schedule(long seed, long end, List<Event> events) {
     private static final Pattern HEAD = Pattern.compile("\\s*seed=(-?\\d{1,19})\\s+end=(\\d{1,18})(.*)", Pattern.DOTALL);
     private static final Pattern EVENT = Pattern.compile(
-            "(crash|partition|request|lose|duplicate)\\(([^()]+)\\)@(\\d{1,18})(?:\\+(\\d{1,18}))?");
+            "(crash|partition|request|lose|duplicate|delay)\\(([^()]+)\\)@(\\d{1,18})(?:\\+(\\d{1,18}))?");
+    private static final Pattern SEND = Pattern.compile("[1-9]\\d{0,8}");
 
     /** What the environment does. */
     public enum Kind {
@@ -33,17 +34,52 @@ public record Schedule(long seed, long end, List<Event> events) {
         /** What the first node sends to the second at this time is lost. */
         LOSE,
         /** What the first node sends to the second at this time arrives a second time, after the duration. */
-        DUPLICATE
+        DUPLICATE,
+        /** What the first node sends to the second at this time takes the duration to arrive. */
+        DELAY;
+
+        /** Returns whether it happens to messages, so that its events name a sender and a receiver. */
+        boolean isOfLink() {
+            return this == LOSE || this == DUPLICATE || this == DELAY;
+        }
     }
 
-    /** One act of the environment. */
+    /**
+     * One act of the environment.
+     *
+     * @param nodes the nodes that it concerns. A number may follow them, which counts sends in that millisecond from 1:
+     *              {@code lose(a,b,2)} concerns only the second message from a to b, and {@code crash(a,2)} falls
+     *              directly after the second message from a to anyone
+     */
     public record Event(Kind kind, List<String> nodes, long time, long duration) {
         /** Checks the number of nodes. */
         public Event {
             nodes = List.copyOf(nodes);
-            if (kind != Kind.PARTITION && nodes.size() != (kind == Kind.LOSE || kind == Kind.DUPLICATE ? 2 : 1)) {
+            int expected = kind.isOfLink() ? 2 : 1;
+            boolean numbered = kind != Kind.REQUEST && nodes.size() == expected + 1
+                    && SEND.matcher(nodes.get(expected)).matches();
+            if (kind != Kind.PARTITION && nodes.size() != expected && !numbered) {
                 throw new IllegalArgumentException(kind + " has the wrong number of nodes: " + nodes);
             }
+        }
+
+        /** Returns the nodes without the number of a send. */
+        List<String> names() {
+            return kind == Kind.PARTITION ? nodes : nodes.subList(0, kind.isOfLink() ? 2 : 1);
+        }
+
+        /** Returns the number of the send that it concerns; zero if it has none. */
+        int send() {
+            return names().size() == nodes.size() ? 0 : Integer.parseInt(nodes.get(nodes.size() - 1));
+        }
+
+        /** Returns this for one send only, or with zero for none in particular. */
+        Event forSend(int number) {
+            List<String> parts = new ArrayList<>(names());
+            if (number > 0) {
+                parts.add(String.valueOf(number));
+            }
+            return new Event(kind, parts, time, duration);
         }
 
         @Override
@@ -73,8 +109,8 @@ public record Schedule(long seed, long end, List<Event> events) {
         for (String word : head.group(3).isBlank() ? new String[0] : head.group(3).strip().split("\\s+")) {
             Matcher event = EVENT.matcher(word);
             if (!event.matches()) {
-                throw new IllegalArgumentException("Expected crash, partition, request, lose or duplicate, as in crash(a)@300+500; found \""
-                        + word + "\".");
+                throw new IllegalArgumentException("Expected crash, partition, request, lose, duplicate or delay, as in "
+                        + "crash(a)@300+500; found \"" + word + "\".");
             }
             events.add(new Event(Kind.valueOf(event.group(1).toUpperCase(Locale.ROOT)), List.of(event.group(2).split(",")),
                     Long.parseLong(event.group(3)), event.group(4) == null ? 0 : Long.parseLong(event.group(4))));

@@ -5,6 +5,7 @@ import dev.synod.junit.TraceReplay;
 import dev.synod.junit.simulation.Schedule.Event;
 import dev.synod.junit.simulation.Simulator.Run;
 import dev.synod.junit.support.FailureFrames;
+import dev.synod.junit.support.SpecPaths;
 import dev.synod.replay.ReplayListener;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.result.Attempt;
@@ -57,6 +58,7 @@ public final class SimulationTest<M> implements AutoCloseable {
     private long duration = 10_000;
     private double requestRate;
     private int lateness;
+    private double sendCrash;
     private boolean steered;
     private Set<String> unseen = Set.of();
 
@@ -102,12 +104,36 @@ public final class SimulationTest<M> implements AutoCloseable {
         return new SimulationTest<>(replayer, description, nodes, factory);
     }
 
+    /**
+     * Returns a test against the specification that the description names. It is looked for as by {@code @Conforms}: in
+     * directories named {@code specs}, on the class path, and among those that Synod brings.
+     */
+    public static <M> SimulationTest<M> of(Tracer.Description description, List<String> nodes,
+            Function<Host<M>, ? extends SimulatedNode<M>> factory) {
+        return of(Replayer.of(SpecPaths.folders("")), description, nodes, factory);
+    }
+
     /** Sets the faults and the latency. A tick is a millisecond. */
     public SimulationTest<M> faults(FaultPlan plan) {
         if (plan.traitors() > 0 || plan.stops() > nodes.size()) {
             throw new IllegalArgumentException("Expected no traitors and at most " + nodes.size() + " stops; found " + plan + ".");
         }
         faults = new FaultDraws(plan);
+        return this;
+    }
+
+    /**
+     * Lets a node crash directly after a send, in the middle of its handler, which reveals a reply that is sent before
+     * the disk is written. {@link Host#send} then throws an error. The node is down for the fault plan's downtime. It is
+     * off by default, because it needs an adapter that logs each step before it sends the step's messages.
+     *
+     * @param probability for each send, from 0 to below 1
+     */
+    public SimulationTest<M> crashAfterSend(double probability) {
+        if (!(probability >= 0 && probability < 1)) {
+            throw new IllegalArgumentException("Expected a probability from 0 to below 1; found " + probability + ".");
+        }
+        sendCrash = probability;
         return this;
     }
 
@@ -187,6 +213,9 @@ public final class SimulationTest<M> implements AutoCloseable {
             throw new AssertionFailedError("No run takes " + String.join(", ", never) + " (" + result
                     + "). Add faults, requests or runs, or list the actions in unseen.");
         }
+        if (sendCrash == 0 && faults.plan().crash() > 0) {
+            System.out.println(result + "; not simulated: a crash directly after a send (see crashAfterSend)");
+        }
         return result;
     }
 
@@ -221,12 +250,17 @@ public final class SimulationTest<M> implements AutoCloseable {
             Schedule prefix = steered && i % 2 == 1 ? steering.prefix().orElse(null) : null;
             Run run = simulate(prefix == null ? new Schedule(seed + i, duration, List.of())
                     : new Schedule(prefix.seed(), prefix.end() + duration, prefix.events()),
-                    new RandomFaults(faults, requestRate, lateness, chance.split("faults"), prefix == null ? 0 : prefix.end() + 1));
+                    new RandomFaults(faults, requestRate, lateness, sendCrash, chance.split("faults"),
+                            prefix == null ? 0 : prefix.end() + 1));
             Judged judged = judge(run);
             steps += judged.replay().events();
-            Optional<Finding> finding = difference(run).or(() -> Optional.ofNullable(judged.finding()));
+            // Faults may keep a run from taking any step. That fails the search only if no run takes one.
+            boolean excused = judged.replay().saysNothing() && run.thrown() == null && (steps > 0 || i + 1 < runs);
+            Optional<Finding> finding = difference(run).or(() -> Optional.ofNullable(excused ? null : judged.finding()));
             if (finding.isPresent()) {
                 return new Result(seed, i + 1, steps, coverage, finding);
+            } else if (excused) {
+                continue;
             }
             Coverage taken = Objects.requireNonNull(judged.replay().coverage());
             steering.add(run.schedule(), taken, prefix == null);

@@ -15,7 +15,6 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +50,13 @@ final class Simulator<M> {
     private record Task(long time, long number, Runnable work) {
     }
 
-    private record Sending(List<String> link, long time) {
+    /** Ends the task of a node that crashes. It is an error, so that the usual handlers of exceptions let it pass. */
+    private static final class Crash extends Error {
+        private static final long serialVersionUID = 1;
+
+        Crash() {
+            super("the simulator crashes this node", null, false, false);
+        }
     }
 
     private final Setup<M> setup;
@@ -62,8 +67,7 @@ final class Simulator<M> {
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private final List<Event> happened = new ArrayList<>();
     private final List<Event> partitions = new ArrayList<>();
-    private final Map<Sending, List<Event>> planned = new HashMap<>();
-    private final Map<Sending, List<Event>> applied = new HashMap<>();
+    private final SendFaults sendFaults;
     private final Deliveries deliveries;
     private final List<Long> times = new ArrayList<>();
     private final ByteArrayOutputStream trace = new ByteArrayOutputStream();
@@ -75,13 +79,14 @@ final class Simulator<M> {
 
     Simulator(Setup<M> setup, Schedule given, RandomFaults random) {
         for (Event event : given.events()) {
-            if (!setup.nodes().containsAll(event.nodes())) {
+            if (!setup.nodes().containsAll(event.names())) {
                 throw new IllegalArgumentException("The schedule has " + event + ", but the nodes are " + setup.nodes() + ".");
             }
         }
         this.setup = setup;
         this.given = given;
         this.random = random;
+        this.sendFaults = new SendFaults(random, happened);
         this.deliveries = new Deliveries(setup.network(), setup.nodes().size());
         this.tracer = TracerWatch.unwatched(() -> setup.trace().to(trace));
     }
@@ -90,8 +95,11 @@ final class Simulator<M> {
         Throwable thrown = null;
         try (tracer) {
             setup.nodes().forEach(name -> nodes.put(name, new Node(name)));
+            // A node may send when it starts. The other events come after the tasks that it schedules then.
+            given.events().stream().filter(SendFaults::awaitsSend).forEach(sendFaults::plan);
             nodes.values().forEach(Node::boot);
             List<Event> events = new ArrayList<>(given.events());
+            events.removeIf(SendFaults::awaitsSend);
             events.addAll(random.ofNodes(setup.nodes(), given.end()));
             events.forEach(this::plan);
             while (!queue.isEmpty() && queue.element().time() <= given.end() && misuse == null) {
@@ -102,7 +110,8 @@ final class Simulator<M> {
         } catch (RuntimeException | AssertionError | StackOverflowError e) {
             thrown = e;
         }
-        return new Run(new Schedule(given.seed(), thrown == null ? given.end() : now, happened), trace.toString(StandardCharsets.UTF_8),
+        List<Event> events = happened.stream().map(sendFaults::shortened).toList();
+        return new Run(new Schedule(given.seed(), thrown == null ? given.end() : now, events), trace.toString(StandardCharsets.UTF_8),
                 times, misuse != null ? misuse : thrown);
     }
 
@@ -121,10 +130,6 @@ final class Simulator<M> {
     }
 
     private void plan(Event event) {
-        if (event.kind() == Kind.LOSE || event.kind() == Kind.DUPLICATE) {
-            planned.computeIfAbsent(new Sending(event.nodes(), event.time()), key -> new ArrayList<>()).add(event);
-            return;
-        }
         at(event.time(), () -> {
             Node node = Objects.requireNonNull(nodes.get(event.nodes().get(0)));
             happened.add(event);
@@ -132,31 +137,25 @@ final class Simulator<M> {
                 partitions.add(event);
                 at(now + event.duration(), () -> partitions.remove(event));
             } else if (event.kind() == Kind.CRASH) {
-                node.crashes++;
-                node.outages++;
-                at(now + event.duration(), node::recover);
+                node.crash(event.duration());
             } else if (node.outages == 0) {
-                node.adapter().request(++requests);
+                node.handle(() -> node.adapter().request(++requests));
             }
         });
     }
 
     private void transmit(Node from, Node to, M message) {
         List<String> link = List.of(from.name, to.name);
-        // The fate of a message depends on its link and time alone, so that removing one fault moves as little else as possible.
-        List<Event> faults = applied.computeIfAbsent(new Sending(link, now), key -> {
-            List<Event> found = planned.containsKey(key) ? planned.get(key) : from.equals(to) ? List.of() : random.ofLink(link, now);
-            happened.addAll(found);
-            return found;
-        });
+        long usualDelay = setup.draws().delay(new Chance(given.seed()).split(link + "@" + now));
+        List<Event> faults = sendFaults.ofMessage(link, now, usualDelay);
         Runnable delivery = () -> {
             if (to.outages == 0 && partitions.stream().allMatch(cut -> cut.nodes().contains(from.name) == cut.nodes().contains(to.name))) {
-                to.adapter().receive(from.name, message);
+                to.handle(() -> to.adapter().receive(from.name, message));
             }
         };
         if (faults.stream().noneMatch(fault -> fault.kind() == Kind.LOSE)) {
-            at(now + setup.draws().delay(new Chance(given.seed()).split(link + "@" + now)),
-                    deliveries.send(setup.nodes().indexOf(from.name), setup.nodes().indexOf(to.name), delivery));
+            long delay = faults.stream().filter(fault -> fault.kind() == Kind.DELAY).map(Event::duration).findFirst().orElse(usualDelay);
+            at(now + Math.max(1, delay), deliveries.send(setup.nodes().indexOf(from.name), setup.nodes().indexOf(to.name), delivery));
         }
         faults.stream().filter(fault -> fault.kind() == Kind.DUPLICATE).forEach(fault -> at(now + Math.max(1, fault.duration()), delivery));
     }
@@ -167,6 +166,9 @@ final class Simulator<M> {
         private @Nullable SimulatedNode<M> adapter;
         private int crashes;
         private int outages;
+        private boolean handling;
+        /** Whether it has crashed in the current handler. Code that catches the crash goes on, but reaches nobody. */
+        private boolean halted;
 
         Node(String name) {
             this.name = name;
@@ -179,12 +181,33 @@ final class Simulator<M> {
 
         void boot() {
             adapter = setup.factory().apply(this);
-            adapter().start();
+            handle(adapter()::start);
+        }
+
+        /** Runs the node's code, up to a crash. Whatever the code makes of that crash is no failure. */
+        void handle(Runnable code) {
+            handling = true;
+            try {
+                code.run();
+            } catch (Crash | RuntimeException | AssertionError e) {
+                if (!halted) {
+                    throw e;
+                }
+            } finally {
+                handling = false;
+                halted = false;
+            }
+        }
+
+        void crash(long downtime) {
+            crashes++;
+            outages++;
+            at(now + downtime, this::recover);
         }
 
         void recover() {
             if (--outages == 0) {
-                adapter().start();
+                handle(adapter()::start);
             }
         }
 
@@ -212,16 +235,29 @@ final class Simulator<M> {
             if (receiver == null) {
                 throw misused(name + " sends to " + to + ", but the nodes are " + setup.nodes() + ".");
             }
+            if (halted) {
+                throw new Crash();
+            }
             transmit(this, receiver, message);
+            // Only a handler can be interrupted, and not the adapter's constructor.
+            Event crash = handling ? sendFaults.crashAfter(name, now).orElse(null) : null;
+            if (crash != null) {
+                crash(crash.duration());
+                halted = true;
+                throw new Crash();
+            }
         }
 
         @Override
         public void schedule(Runnable task, long delay, TimeUnit unit) {
             requireOwnThread();
+            if (halted) {
+                return;
+            }
             int incarnation = crashes;
             at(now + Math.max(1, Math.min(unit.toMillis(delay), given.end() + 1)), () -> {
                 if (incarnation == crashes) {
-                    task.run();
+                    handle(task);
                 }
             });
         }
