@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.objectweb.asm.AnnotationVisitor;
@@ -63,6 +64,12 @@ final class ApiTypes {
                 .flatMap(type -> type.internalMembers.stream()).collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Returns the public types in compatible packages, and their public and protected members. */
+    Set<String> api() {
+        return types.values().stream().filter(type -> type.isPublic && !isInternal(parent(type.name)))
+                .flatMap(type -> Stream.concat(Stream.of(type.name), type.members.stream())).collect(Collectors.toCollection(TreeSet::new));
+    }
+
     /** Returns the components of each public record in a compatible package. Record patterns depend on them. */
     Map<String, List<String>> records() {
         return types.values().stream().filter(type -> type.isPublic && type.isRecord && !isInternal(parent(type.name)))
@@ -87,6 +94,7 @@ final class ApiTypes {
 
     private static final class Type extends ClassVisitor {
         private final List<String> components = new ArrayList<>();
+        private final List<String> members = new ArrayList<>();
         private final List<String> internalMembers = new ArrayList<>();
         private final String name;
         private final boolean isPublic;
@@ -115,29 +123,37 @@ final class ApiTypes {
 
         @Override
         public MethodVisitor visitMethod(int access, String method, String descriptor, String signature, String[] exceptions) {
+            Consumer<String> memberStatus = addMember(access, method + " " + descriptor);
             return new MethodVisitor(Opcodes.ASM9) {
                 @Override
                 public AnnotationVisitor visitAnnotation(String annotation, boolean visible) {
-                    return readStatus(annotation, value -> addMember(access, method + " " + descriptor, value));
+                    return readStatus(annotation, memberStatus);
                 }
             };
         }
 
         @Override
         public FieldVisitor visitField(int access, String field, String descriptor, String signature, Object constant) {
+            Consumer<String> memberStatus = addMember(access, field + " " + descriptor);
             return new FieldVisitor(Opcodes.ASM9) {
                 @Override
                 public AnnotationVisitor visitAnnotation(String annotation, boolean visible) {
-                    return readStatus(annotation, value -> addMember(access, field + " " + descriptor, value));
+                    return readStatus(annotation, memberStatus);
                 }
             };
         }
 
-        private void addMember(int access, String member, String memberStatus) {
-            boolean isVisible = (access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED)) != 0;
-            if (isVisible && memberStatus.equals("INTERNAL")) {
-                internalMembers.add(name + "#" + member);
+        /** Returns what takes the member's status. */
+        private Consumer<String> addMember(int access, String member) {
+            boolean isVisible = (access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED)) != 0 && (access & Opcodes.ACC_SYNTHETIC) == 0;
+            if (isVisible) {
+                members.add(name + "#" + member);
             }
+            return memberStatus -> {
+                if (isVisible && memberStatus.equals("INTERNAL")) {
+                    internalMembers.add(name + "#" + member);
+                }
+            };
         }
 
         private static AnnotationVisitor readStatus(String descriptor, Consumer<String> found) {

@@ -1,38 +1,40 @@
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Finds the bundled proofs that changed, or that import a changed module of their own directory or of their family. */
+/** Finds the bundled proofs that a change can break: all if the prover changed, or else those that import a changed module. */
 final class ChangedProofs {
-    /** A match inside a comment can only select a proof too many. */
+    /** The prover, the reader of modules with its libraries, and the version of Z3. */
+    private static final Pattern PROVER = Pattern.compile("conformance/(prove|spec)/(src/main/.*|pom\\.xml)|pom\\.xml");
     private static final Pattern IMPORTS = Pattern.compile("\\b(?:EXTENDS|INSTANCE)\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
 
     private ChangedProofs() {
     }
 
     static List<String> of(Checkout checkout, Set<String> changedFiles) {
+        List<String> proofs = checkout.files("specs/**/*_proof.tla");
+        if (changedFiles.stream().anyMatch(PROVER.asMatchPredicate())) {
+            return proofs;
+        }
+        // Modules are matched by name alone, and also in comments. Either can only select a proof too many.
+        Set<String> affected = new HashSet<>();
+        changedFiles.stream().filter(file -> file.matches("specs/.*\\.tla")).forEach(file -> affected.add(name(file)));
         List<String> modules = checkout.files("specs/**/*.tla");
-        return modules.stream().filter(module -> module.endsWith("_proof.tla")).filter(proof -> {
-            Set<String> imported = new HashSet<>();
-            addWithImports(proof, checkout, modules, imported);
-            return imported.stream().anyMatch(changedFiles::contains);
-        }).toList();
+        for (int known = 0; known < affected.size();) {
+            known = affected.size();
+            modules.stream().filter(module -> imports(checkout.text(module)).anyMatch(affected::contains))
+                    .forEach(module -> affected.add(name(module)));
+        }
+        return proofs.stream().filter(proof -> affected.contains(name(proof))).toList();
     }
 
-    private static void addWithImports(String module, Checkout checkout, List<String> modules, Set<String> found) {
-        boolean isNew = found.add(module);
-        if (!isNew || !modules.contains(module)) {
-            return;
-        }
-        String directory = module.substring(0, module.lastIndexOf('/') + 1);
-        String familyLibrary = "specs/" + module.split("/")[1] + "/lib/";
-        for (MatchResult imports : IMPORTS.matcher(checkout.text(module)).results().toList()) {
-            for (String name : imports.group(1).split("\\s*,\\s*")) {
-                addWithImports(directory + name + ".tla", checkout, modules, found);
-                addWithImports(familyLibrary + name + ".tla", checkout, modules, found);
-            }
-        }
+    private static Stream<String> imports(String text) {
+        return IMPORTS.matcher(text).results().flatMap(names -> Stream.of(names.group(1).split("\\s*,\\s*")));
+    }
+
+    private static String name(String file) {
+        return file.replaceAll(".*/|\\.tla$", "");
     }
 }

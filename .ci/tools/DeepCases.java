@@ -3,10 +3,8 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.Timer;
 import java.util.TimerTask;
 import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
@@ -27,8 +25,8 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
  * Runs some deep cases of one test class. A case is a test method, one set of arguments of a parameterized test, or one dynamic test.
- * The arguments are the project's root, the class, the position of the first case, the number of cases, and texts. The cases are in the
- * order of JUnit, and the first follows the last. A case whose name contains one of the texts is run as well.
+ * The arguments are the project's root, the class, the position of the first case, and the number of cases. The cases are in the
+ * order of JUnit, and the first follows the last.
  */
 final class DeepCases implements TestExecutionListener {
     private static final Map<String, String> LISTING = Map.of("junit.jupiter.extensions.autodetection.enabled", "true",
@@ -63,22 +61,14 @@ final class DeepCases implements TestExecutionListener {
         }
         List<Case> cases = new ArrayList<>(listing.ended);
         cases.removeIf(each -> tooLong.stream().anyMatch(each.name()::startsWith));
-        List<String> texts = List.of(arguments).subList(4, arguments.length);
+        int first = Integer.parseInt(arguments[2]);
+        int count = Math.min(Integer.parseInt(arguments[3]), cases.size());
 
         boolean failed = false;
-        for (Case each : select(cases, Integer.parseInt(arguments[2]), Integer.parseInt(arguments[3]), texts)) {
-            failed |= !passes(each, expected);
+        for (int taken = 0; taken < count; taken++) {
+            failed |= !passes(cases.get((first + taken) % cases.size()), expected);
         }
         System.exit(failed ? 1 : 0);
-    }
-
-    private static Set<Case> select(List<Case> cases, int first, int count, List<String> texts) {
-        Set<Case> selected = new LinkedHashSet<>();
-        for (int taken = 0; taken < Math.min(count, cases.size()); taken++) {
-            selected.add(cases.get((first + taken) % cases.size()));
-        }
-        cases.stream().filter(each -> texts.stream().anyMatch(each.name()::contains)).forEach(selected::add);
-        return selected;
     }
 
     private static boolean passes(Case each, ExpectedSkips expected) {

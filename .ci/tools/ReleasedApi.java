@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -53,9 +54,9 @@ final class ReleasedApi {
             modules = found.map(module -> module.resolve("target/classes")).toList();
         }
         Build present = new Build("present", Signatures.jar(modules, work.resolve("present.jar")));
-        boolean failed = report(newInternalTypes(release(WITH_INTERNAL_TYPES, work), present),
+        boolean failed = report(added(release(WITH_INTERNAL_TYPES, work), present, ApiTypes::marked),
                 "these types are marked internal in compatible packages; make them package-private, or move them to an internal package");
-        failed |= report(newInternalMembers(release(WITH_INTERNAL_MEMBERS, work), present),
+        failed |= report(added(release(WITH_INTERNAL_MEMBERS, work), present, ApiTypes::markedMembers),
                 "these members are marked internal in compatible packages; make them package-private, or move them to an internal package");
         for (String commit : List.of(arguments).subList(1, arguments.length)) {
             if (report(breaks(release(commit, work), present),
@@ -65,6 +66,8 @@ final class ReleasedApi {
                 System.out.println("compatibility: the API of release " + commit + " is intact");
             }
         }
+        Build last = release(arguments[arguments.length - 1], work);
+        added(last, present, ApiTypes::api).forEach(name -> System.out.println("compatibility: new since " + last.name() + ": " + name));
         System.exit(failed ? 1 : 0);
     }
 
@@ -85,15 +88,9 @@ final class ReleasedApi {
         return new Build(commit, jar);
     }
 
-    private static List<String> newInternalTypes(Build released, Build present) {
-        Set<String> added = present.types().marked();
-        added.removeAll(released.types().marked());
-        return List.copyOf(added);
-    }
-
-    private static List<String> newInternalMembers(Build released, Build present) {
-        Set<String> added = present.types().markedMembers();
-        added.removeAll(released.types().markedMembers());
+    private static List<String> added(Build released, Build present, Function<ApiTypes, Set<String>> names) {
+        Set<String> added = names.apply(present.types());
+        added.removeAll(names.apply(released.types()));
         return List.copyOf(added);
     }
 
@@ -145,7 +142,7 @@ final class ReleasedApi {
         Build after = seeded(work, "after", """
                 public record Grown(int a, int b) { public Grown(int a) { this(a, 0); } }
                 """ + INTERNAL + "public static class Added { }");
-        String found = breaks(before, after) + " " + newInternalTypes(before, after);
+        String found = breaks(before, after) + " " + added(before, after, ApiTypes::marked);
         if (!found.matches("(?s).*REMOVED METHOD.*removed.*Grown had the components.*\\[dev.synod.Seeded\\$Added]")
                 || found.contains("Inner")) {
             System.err.println("compatibility: the seeded breaks were not reported as expected: " + found);
@@ -158,9 +155,10 @@ final class ReleasedApi {
         Build before = seeded(work, WITH_INTERNAL_MEMBERS, kept + INTERNAL + "public void dropped() { }");
         Build after = seeded(work, "members", kept + INTERNAL + "public void kept(int overload) { }" + INTERNAL + "protected int field;"
                 + INTERNAL + "void hidden() { }");
-        List<String> added = newInternalMembers(before, after);
+        List<String> added = added(before, after, ApiTypes::markedMembers);
         boolean droppedIsFound = breaks(before, after).toString().contains("dropped()");
-        if (!droppedIsFound || !added.equals(List.of("dev.synod.Seeded#field I", "dev.synod.Seeded#kept (I)V"))) {
+        boolean allAreNew = added(before, after, ApiTypes::api).equals(added);
+        if (!droppedIsFound || !allAreNew || !added.equals(List.of("dev.synod.Seeded#field I", "dev.synod.Seeded#kept (I)V"))) {
             System.err.println("compatibility: the seeded internal members were not reported as expected: " + added);
             System.exit(1);
         }

@@ -105,7 +105,7 @@ final class Round {
             List<String> names = names(selected, kind).stream().map(name -> name.substring(name.lastIndexOf('.') + 1)).toList();
             System.out.printf("ci: %s (%d): %s%n", kind.word(), names.size(), String.join(" ", names));
         }
-        changedProofs().forEach(proof -> System.out.println("ci: changed proof: " + proof));
+        System.out.println("ci: proofs that the changes can break: " + changedProofs().size());
 
         int common = shards.seconds(Shards.CORE) + shards.seconds(Shards.EACH);
         List<Long> ofShards = Shards.NUMBERS.stream().map(number -> Math.round(shards.seconds(number) / 60.0)).toList();

@@ -139,6 +139,18 @@ final class RoundTest {
     }
 
     @Test
+    void aSharedLemmaSelectsTheProofsOfEveryFamilyAndTheProverAll() throws IOException {
+        write("specs/g/other/D_proof.tla", "EXTENDS Family");
+        write("specs/g/lib/Family.tla", "EXTENDS Lemmas_proof");
+        commit();
+        raiseTo(2);
+        write("specs/lib/Lemmas_proof.tla", "");
+        assertEquals(3, round().changedProofs().size());
+        write("conformance/prove/src/main/java/Kernel.java", "");
+        assertEquals(4, round().changedProofs().size());
+    }
+
+    @Test
     void aTableThatWouldLoseACheckIsRefused() throws IOException {
         write(TESTS + "Sampling.java", SWEEP + "AlgorithmSample.names()");
         write(TESTS + "New.java", SWEEP);

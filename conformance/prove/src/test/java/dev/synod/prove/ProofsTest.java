@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The proofs of this project, what becomes of them with a mistake, and what each conjunct is good for. */
 class ProofsTest {
@@ -26,17 +25,6 @@ class ProofsTest {
 
     static List<Path> all() throws IOException {
         return BundledProofs.automatic();
-    }
-
-    @Tag("deep")
-    @ParameterizedTest
-    @MethodSource("all")
-    void holds(Path module) {
-        // A proof is a matter of its formulas alone, so that what an earlier build has proved need not be proved again.
-        ProofResult result = new Prover().kernelOnly().remembering(Path.of("target", "proofs")).prove(module, List.of(), each -> { });
-
-        assertThat(result.obligations()).allSatisfy(o -> assertThat(o.verdict()).as(o.toString()).isEqualTo(ProofVerdict.PROVED));
-        assertThat(result.rests()).as(result.notes().toString()).contains("the kernel");
     }
 
     @Tag("sweep")

@@ -52,7 +52,6 @@ class CourseTheoremsTest {
         assertThat(refused.verdict()).isNotEqualTo(ProofVerdict.PROVED);
     }
 
-    /** PaxosSafetyTest proves these theorems. */
     @Test
     void thePremisesOfSameOrderAreTheoremsOfMultiPaxos() throws IOException {
         Path folder = SPECS.resolve("paxos/multi-paxos");

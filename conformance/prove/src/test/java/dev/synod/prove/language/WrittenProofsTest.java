@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A proof in steps holds, and where one does not the checker says what would help. */
 class WrittenProofsTest {
@@ -58,13 +56,11 @@ class WrittenProofsTest {
                 .allSatisfy(module -> assertThat(page).contains("/" + module.getFileName() + ")"));
     }
 
-    /** The proofs in steps that stand beside the specifications, and one of a whole theorem. */
-    @ParameterizedTest
-    @MethodSource("inSteps")
-    @Tag("deep")
-    void holds(Path module) {
+    @Test
+    @Tag("sweep")
+    void aProofOfAWholeTheoremHolds() {
         CheckedProof proof = new ProofChecker().kernelOnly().remembering(Path.of("target", "proofs"))
-                .check(module, List.of(SPECS.resolve("lib")), leaf -> { });
+                .check(VOTING, List.of(SPECS.resolve("lib")), leaf -> { });
 
         assertThat(proof.theorems()).flatExtracting(CheckedTheorem::leaves).allSatisfy(l -> assertThat(l.standing()).as(l.toString())
                 .isEqualTo(Standing.PROVED));
