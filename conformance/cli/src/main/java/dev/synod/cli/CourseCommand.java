@@ -193,9 +193,7 @@ final class CourseCommand implements Callable<Integer> {
                 case SPECIFY -> SpecifyLab.of(subject, observed);
                 case PROVE -> ProveLab.of(subject);
             };
-            if (!BundledSpecs.folder().map(bundled -> bundled.toAbsolutePath().normalize()).equals(Optional.of(subject.specs()))) {
-                draft.include(subject.specs());
-            }
+            draft.include(subject.specs());
             draft.write(folder);
             PrintWriter stdout = spec.commandLine().getOut();
             stdout.println("Made " + Words.path(folder) + ". Edit its handout.md, and the points in lab.json.");

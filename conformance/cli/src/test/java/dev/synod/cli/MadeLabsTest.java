@@ -100,6 +100,30 @@ class MadeLabsTest {
 
     @Test
     @Tag("sweep")
+    void aLabOfABundledProofContainsItsModulesAndGradesEachTheorem() throws Exception {
+        Path cidon = folder.resolve("cidon");
+        CommandRun.of(List.of("course", "make", "cidon", "--task", "prove", "--out", cidon)).ending(0);
+        Lab lab = Lab.read(cidon);
+
+        assertThat(lab.specifications()).isEmpty();
+        assertThat(lab.starter().resolve("specs/traversal/lib/ParentTree_proof.tla")).exists();
+        assertThat(lab.criteria()).extracting(criterion -> criterion.id())
+                .containsExactly("SpanningTree", "ParentsAreNeighbours", "DepthFirst");
+    }
+
+    @Test
+    @Tag("sweep")
+    void eachTheoremOfALabKeepsItsSpecificationOrIsNamedAsNotGraded() throws Exception {
+        Subject subject = Subject.of("beta-synchronizer", SPECS);
+        Draft draft = ProveLab.of(subject);
+
+        assertThat(written(draft, subject, "prove").criteria()).extracting(criterion -> criterion.title())
+                .containsExactly("Theorem: Spec => []OneAhead", "Theorem: FiniteSpec => []NothingIsLate");
+        assertThat(draft.warnings()).anyMatch(warning -> warning.startsWith("Synchronizes is not graded"));
+    }
+
+    @Test
+    @Tag("sweep")
     void aProofLabAssumesTheLemmasAboutConstants() throws Exception {
         Subject subject = Subject.of("paxos", SPECS);
         Lab lab = written(ProveLab.of(subject), subject, "prove");

@@ -36,6 +36,7 @@ public final class Specifications {
                 OutputFile.copy(file, target);
             }
         }
+        EarlierLemmas.restore(lab, to);
         for (Map.Entry<String, String> own : Lab.texts(lab.starter().resolve("specs")).entrySet()) {
             Path target = to.resolve(own.getKey());
             Files.createDirectories(target.getParent());

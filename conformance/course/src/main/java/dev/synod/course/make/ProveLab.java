@@ -33,7 +33,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,7 +71,8 @@ public final class ProveLab {
     /** The lines of the proof module that are given, from 0. */
     private final BitSet given = new BitSet();
     private final Set<Definition> reached = new HashSet<>();
-    private final Set<String> theorems = new LinkedHashSet<>();
+    /** The invariants to prove, each with its specification. */
+    private final Map<String, String> theorems = new LinkedHashMap<>();
     /** The step properties, refined specifications and liveness properties, each with the specification that implies it. */
     private final Map<String, String> implied = new LinkedHashMap<>();
     private final List<String> unnamed = new ArrayList<>();
@@ -145,14 +145,14 @@ public final class ProveLab {
             assumeLemmas(extension);
         }
         Optional<WrittenInvariance> main = WrittenInvariance.last(proof).filter(any -> written);
-        main.map(WrittenInvariance::theorem).ifPresent(this::read);
+        Draft draft = new Draft("Prove " + subject.moduleName());
+        main.ifPresent(last -> readWritten(last.theorem(), draft));
         List<String> lemmas = (written ? main.flatMap(WrittenInvariance::invariant) : proof.definition("Invariant")).map(this::lemmas)
                 .orElse(List.of());
         main.filter(any -> !lemmas.isEmpty()).ifPresent(theorem -> theorem.claimInvariant(lines));
         lemmas.forEach(lemma -> give(Exprs.name(proof.definition(lemma).orElseThrow())));
         String folder = "specs/" + subject.path(Objects.requireNonNull(module.getParent())) + "/";
         String file = folder + SOLUTION + ".tla";
-        Draft draft = new Draft("Prove " + subject.moduleName());
         draft.set("specifications", givenModules().stream().map(subject::path).toList());
         draft.set("handIn", List.of(file));
         List<String> allowed = List.of(CLAIMS, "TLAPS", "FiniteSetTheorems", "NaturalsInduction", "SequenceTheorems");
@@ -163,11 +163,12 @@ public final class ProveLab {
             draft.warn("this proof is slow, so a submission may take " + seconds + " s of processor time (totalSeconds in lab.json).");
         }
         double points = (lemmas.isEmpty() ? 100.0 : 70.0) / (theorems.size() + implied.size());
-        for (String property : Stream.concat(lemmas.stream(), theorems.stream()).toList()) {
+        for (String property : Stream.concat(lemmas.stream(), theorems.keySet().stream()).toList()) {
             boolean lemma = lemmas.contains(property);
-            draft.criterion(property, (lemma ? "Lemma: " : "Theorem: ") + specification + " => []" + property,
+            draft.criterion(property, (lemma ? "Lemma: " : "Theorem: ") + invariance(property),
                     lemma ? 30.0 / lemmas.size() : points, "proves", true,
-                    Map.of("file", file, "spec", specification, "property", property, "extends", allowed, "totalSeconds", seconds));
+                    Map.of("file", file, "spec", theorems.getOrDefault(property, specification), "property", property,
+                            "extends", allowed, "totalSeconds", seconds));
         }
         implied.forEach((formula, premise) -> draft.criterion(formula, "Theorem: " + premise + " => " + formula, points, "proves", true,
                 Map.of("file", file, "spec", premise, "implies", formula, "extends", allowed, "totalSeconds", seconds)));
@@ -180,6 +181,26 @@ public final class ProveLab {
         draft.file(Lab.STARTER + "/" + file, module(SOLUTION, starter(lemmas)));
         draft.file(Lab.HANDOUT, handout(folder, lemmas));
         return draft;
+    }
+
+    /** Reads each theorem of a written proof. Its lemmas are left out, because they would give the invariant away. */
+    private void readWritten(Step last, Draft draft) {
+        List<Step> invariances = WrittenInvariance.all(proof).stream().map(WrittenInvariance::theorem).toList();
+        for (Step step : proof.statements()) {
+            Position at = step.position();
+            boolean isTheorem = isOwn(at) && lines.get(at.line() - 1).strip().startsWith("THEOREM");
+            if (step.equals(last) || (isTheorem && invariances.contains(step))) {
+                read(step);
+            } else if (isTheorem) {
+                Definition name = step.name();
+                draft.ungraded(name == null ? "the theorem in line " + at.line() : name.name(),
+                        "a written theorem needs a name and the form Spec => []Name");
+            }
+        }
+    }
+
+    private String invariance(String property) {
+        return theorems.getOrDefault(property, specification) + " => []" + property;
     }
 
     /** The lemmas about constants are no part of the task. Their proofs are checked and left out, and the cited ones become assumptions. */
@@ -213,20 +234,20 @@ public final class ProveLab {
     /** Returns the first named conjuncts of an invariant that depend on the state. At least half are left for students to find. */
     private List<String> lemmas(Definition invariant) {
         List<Expr> conjuncts = Exprs.conjuncts(invariant.body()).stream()
-                .filter(conjunct -> conjunct.level() != Level.CONSTANT && name(conjunct).filter(theorems::contains).isEmpty()).toList();
+                .filter(conjunct -> conjunct.level() != Level.CONSTANT && name(conjunct).filter(theorems::containsKey).isEmpty()).toList();
         return conjuncts.stream().limit(conjuncts.size() / 2).flatMap(conjunct -> name(conjunct).stream()).limit(MOST_LEMMAS).toList();
     }
 
     private String starter(List<String> lemmas) {
         if (!written) {
             return "EXTENDS " + CLAIMS + "\n\n\\* Write it as a conjunction of named formulas.\nInvariant == TRUE\n\n"
-                    + theorems.stream().map(name -> "THEOREM " + specification + " => []" + name + "\n").collect(Collectors.joining())
+                    + theorems.keySet().stream().map(name -> "THEOREM " + invariance(name) + "\n").collect(Collectors.joining())
                     + implied.entrySet().stream().map(each -> "THEOREM " + each.getValue() + " => " + each.getKey() + "\n")
                             .collect(Collectors.joining());
         }
         return "EXTENDS " + CLAIMS + ", TLAPS\n\n\\* Define an inductive invariant, and prove in steps that it implies each claim.\n"
-                + Stream.concat(lemmas.stream(), theorems.stream())
-                .map(name -> "\nTHEOREM " + name + "Holds == " + specification + " => []" + name
+                + Stream.concat(lemmas.stream(), theorems.keySet().stream())
+                .map(name -> "\nTHEOREM " + name + "Holds == " + invariance(name)
                         + "\n<1> QED\n  OMITTED\n").collect(Collectors.joining());
     }
 
@@ -245,10 +266,10 @@ public final class ProveLab {
                     give(implies.operands().get(0));
                     give(property);
                     if (written) {
-                        Exprs.conjuncts(property).forEach(part -> theorems.add(name(part).orElseThrow()));
+                        Exprs.conjuncts(property).forEach(part -> theorems.put(name(part).orElseThrow(), specification));
                         continue;
                     }
-                    theorems.add(name(property).orElseGet(() -> claim(property)));
+                    theorems.put(name(property).orElseGet(() -> claim(property)), specification);
                 }
             }
         }
@@ -341,7 +362,8 @@ public final class ProveLab {
                 what the others imply counts. Your module must not assume or declare anything.
                 """.formatted(subject.moduleName(), subject.description(), specification, subject.path(subject.module()),
                 Stream.of(lemmas.stream().map(name -> "- Lemma `" + name + "`"),
-                        theorems.stream().map(name -> "- Theorem `" + name + "`"),
+                        theorems.entrySet().stream().map(each -> "- Theorem `"
+                                + (each.getValue().equals(specification) ? each.getKey() : invariance(each.getKey())) + "`"),
                         implied.entrySet().stream().map(each -> "- Theorem `" + each.getValue() + " => " + each.getKey() + "`"))
                         .flatMap(claims -> claims).collect(Collectors.joining("\n")), folder, CLAIMS, SOLUTION,
                 (implied.isEmpty() ? "are invariants of `" : "theorems hold, and that the predicates are invariants of `")

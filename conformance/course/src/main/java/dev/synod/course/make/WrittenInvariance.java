@@ -7,6 +7,7 @@ import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -14,20 +15,29 @@ import org.jspecify.annotations.NullMarked;
 /** A named theorem {@code Spec => []P} of a written proof. */
 @NullMarked
 record WrittenInvariance(ResolvedSpec proof, Step theorem, Expr property) {
-    /** Returns the module's last such theorem whose conjuncts have names. Earlier ones would give the invariant away. */
+    /** Returns the module's last such theorem whose conjuncts have names, passing over corollaries without steps. */
     static Optional<WrittenInvariance> last(ResolvedSpec proof) {
-        Optional<WrittenInvariance> last = Optional.empty();
+        return all(proof).stream().reduce((earlier, later) -> later.isCorollaryOf(earlier) ? earlier : later);
+    }
+
+    private boolean isCorollaryOf(WrittenInvariance earlier) {
+        return !(theorem.proof() instanceof Step.Steps) && names(earlier.property).containsAll(names(property));
+    }
+
+    /** Returns the module's own such theorems and lemmas whose conjuncts have names. */
+    static List<WrittenInvariance> all(ResolvedSpec proof) {
+        List<WrittenInvariance> all = new ArrayList<>();
         for (Step step : proof.statements()) {
             if (step.position().module().equals(proof.name()) && step.name() != null && step.claim() instanceof Step.Assert claim
                     && claim.statement().is(Builtin.IMPLIES)) {
                 List<Expr> sides = claim.statement().parts();
                 if (named(sides.get(0)).isPresent() && sides.get(1).is(Builtin.ALWAYS)
                         && Exprs.conjuncts(sides.get(1).parts().get(0)).stream().allMatch(part -> named(part).isPresent())) {
-                    last = Optional.of(new WrittenInvariance(proof, step, sides.get(1).parts().get(0)));
+                    all.add(new WrittenInvariance(proof, step, sides.get(1).parts().get(0)));
                 }
             }
         }
-        return last;
+        return all;
     }
 
     static Optional<Definition> named(Expr expr) {
