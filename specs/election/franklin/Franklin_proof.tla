@@ -170,4 +170,7 @@ THEOREM Safety == Spec => [](OneLeader /\ TheLargestWins)
     BY <2>1, <2>4 DEF Largest, Identity
 <1> QED
   BY <1>1, <1>2, <1>3, AlwaysInv, OrderStays, PTL DEF Spec
+
+THEOREM AtMostOneLeader == Spec => []OneLeader
+  BY Safety, PTL
 =============================================================================

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.course.grade.Grader;
 import dev.synod.course.lab.Lab;
+import dev.synod.course.lab.Specifications;
 import dev.synod.course.submission.Limits;
 import dev.synod.course.submission.Submission;
 import dev.synod.kv.KvClient;
 import dev.synod.kv.KvServer;
 import dev.synod.replay.result.KnownDivergences;
 import dev.synod.tlc.manifest.ManifestReader;
+import dev.synod.tlc.manifest.ModelExtras;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +20,9 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +68,8 @@ class ReleasedDataTest {
     @ParameterizedTest
     @ValueSource(strings = {"labs/raymond-implement", "labs/chang-roberts-specify", "e8aa13d1/labs/chang-roberts-specify",
         "e8aa13d1/labs/chang-roberts-prove", "35c0c396/labs/chang-roberts-specify", "35c0c396/labs/chang-roberts-prove",
-        "8730d86a/labs/Turnstile-specify"})
+        "8730d86a/labs/Turnstile-specify", "8730d86a/labs/cidon-prove", "12ee2d62/labs/cidon-prove",
+        "12ee2d62/labs/Countdown-prove", "12ee2d62/labs/Turnstile-specify"})
     @Tag("sweep")
     void theReferenceOfAGeneratedLabGetsAllPoints(String name) throws Exception {
         Lab lab = Lab.read(Release.RESOURCES.resolve(name));
@@ -127,6 +132,55 @@ class ReleasedDataTest {
                 "--all", folder.resolve("download"), "--out", folder.resolve("grades"))).ending(3)).contains("bob");
         assertThat(folder.resolve("grades/points.csv")).hasContent(points);
         assertThat(folder.resolve("grades/ann/index.html")).as("the page of a submission that was graded again").doesNotExist();
+    }
+
+    /** The reference of such a lab passes with either version, but a student's proof need not. */
+    @ParameterizedTest
+    @CsvSource({"FOURTH, election/franklin/Franklin_proof.tla, election/lib/RingDistance_proof.tla",
+        "FIFTH, election/franklin/Franklin_proof.tla, election/lib/RingDistance_proof.tla",
+        "FOURTH, traversal/cidon/Cidon_proof.tla, traversal/lib/ParentTree_proof.tla",
+        "FIFTH, traversal/cidon/Cidon_proof.tla, traversal/lib/ParentTree_proof.tla",
+        "SEVENTH, traversal/cidon/Cidon_proof.tla, traversal/lib/ParentTree_proof.tla",
+        "EIGHTH, traversal/cidon/Cidon_proof.tla, traversal/lib/ParentTree_proof.tla"})
+    void aProofLabGetsTheLemmasOfItsRelease(Release release, String proof, String lemmas) throws Exception {
+        Path reference = release.extract(folder.resolve("lab/reference"), "specs/" + proof);
+        Path released = release.extract(folder.resolve("release"), "specs/" + lemmas).resolve("specs");
+        Lab lab = new Lab("lab", reference.getParent(), "Prove", "", List.of(lemmas), List.of(), Map.of(), List.of());
+
+        Specifications.copy(lab, Release.PROJECT.resolve("specs"), folder.resolve("given"));
+
+        assertThat(folder.resolve("given").resolve(lemmas)).hasSameTextualContentAs(released.resolve(lemmas));
+    }
+
+    @Tag("sweep")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            rows    | replay DIR/from-init.ndjson --spec DIR/Seats.tla | ok, 3 events
+            suite   | check DIR --strict --rerun                       | 2 models: 2 ok
+            pluscal | check DIR --strict --rerun                       | 1 model: 1 ok
+            ranks   | prove DIR --kernel-only --specs DIR              | Mailbox_proof
+            student | watch --once DIR                                 | 100 of 100 points
+            grading | grade --lab Turnstile-specify --labs LABS --all DIR/download --out DIR/grades | 0 submissions graded
+            """)
+    void aSampleOfTheEighthReleasePassesAndStaysUnchanged(String sample, String command, String printed) throws IOException {
+        copy("12ee2d62/" + sample);
+        Map<String, String> before = Lab.texts(folder);
+        String labs = Release.RESOURCES.resolve("12ee2d62/labs").toString();
+        List<String> arguments = Stream.of(command.split(" "))
+                .map(word -> word.replace("LABS", labs).replace("DIR", folder.toString())).toList();
+
+        assertThat(CommandRun.of(arguments).ending(0)).contains(printed).doesNotContain("unseen-row");
+        assertThat(Lab.texts(folder)).containsAllEntriesOf(before);
+    }
+
+    @Test
+    void conditionalInvariantsAreRead() throws IOException {
+        CommandRun.of(List.of("new", "lock", "--in", folder)).ending(0);
+        Path specs = folder.resolve("lock/specs/lock");
+        Files.write(specs.resolve("siblings.json"),
+                Files.readAllBytes(Release.RESOURCES.resolve("12ee2d62/conditional/siblings.json.in")));
+
+        assertThat(ModelExtras.mainOf(specs.resolve("manifest.json")).orElseThrow().conditional()).containsOnlyKeys("OneHolder");
     }
 
     /** Copies a sample, whose files end in ".in" so that no other test takes them for the project's. */
