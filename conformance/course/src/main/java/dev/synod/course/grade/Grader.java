@@ -105,15 +105,26 @@ public final class Grader implements Closeable {
     /** Grades the files in a directory under a name. */
     Grade grade(String name, Path folder) throws IOException, InterruptedException {
         Set<String> changed = new TreeSet<>();
+        Set<Path> places = new TreeSet<>();
         Submission submission;
         try {
-            submission = Submission.read(folder, lab, found -> changed.addAll(given.changedIn(found)));
+            submission = Submission.read(folder, lab, found -> {
+                changed.addAll(given.changedIn(found));
+                places.add(found);
+            });
         } catch (RefusedSubmissionException e) {
             return notGraded(name, e.reasons());
         } catch (IOException | UncheckedIOException e) {
             return notGraded(name, List.of(Printable.line("A file cannot be read: " + e.getMessage())));
         }
-        return grade(new Submission(name, submission.files()), false, List.copyOf(changed));
+        Grade grade = grade(new Submission(name, submission.files()), false, List.copyOf(changed));
+        if (places.size() > 1) {
+            // They may be those of several students. A place outside the directory is in an unpacked archive.
+            List<String> names = places.stream().map(place -> place.startsWith(folder) ? "./" + folder.relativize(place)
+                    : place.getFileName() + " in an archive").toList();
+            remarks.add(Printable.line("files from several directories, perhaps of several students: " + String.join(", ", names)));
+        }
+        return grade;
     }
 
     /** Grades files that were read already. */
@@ -171,13 +182,17 @@ public final class Grader implements Closeable {
                 difference = machines.difference();
                 reviews.addAll(replayers.reviews());
                 passedAllTests = replayers.passedAllTests();
+                new PartCharges(lab, found).charge((criterion, actions) -> {
+                    // What the criteria have learnt about the whole code need not hold of a part.
+                    replayers.beginSubmission(own ? null : trusted.algorithm());
+                    return judge(criterion, all -> machines.in(trusted.algorithm(), actions::contains), submission.files());
+                });
             } finally {
                 replayers.beginSubmission(null);
             }
             if (difference.isPresent()) {
                 throw new RefusedSubmissionException(List.of(difference.get()));
             }
-            chargeDeparture(found);
             List<Mark> marks = new ArrayList<>();
             for (Criterion criterion : lab.criteria()) {
                 Finding finding = found.get(marks.size());
@@ -224,31 +239,6 @@ public final class Grader implements Closeable {
     /** Returns whether any grade so far rests on a check that is incomplete for the reference too. */
     boolean metLabLimit() {
         return metLabLimit;
-    }
-
-    /**
-     * Charges a forbidden step that only the search for safety has found to the criteria of conformance that cover it. Otherwise a rare
-     * bug would cost less than a correct variant that differs in every run.
-     */
-    private void chargeDeparture(List<Finding> found) {
-        List<Integer> conformance = positions("conforms");
-        Finding departure = positions("safe").stream().map(found::get)
-                .filter(finding -> finding.share() == Finding.ALL && finding.run().isPresent()).findFirst().orElse(null);
-        if (departure == null || conformance.stream().anyMatch(i -> found.get(i).share() < Finding.ALL)) {
-            return;
-        }
-        List<String> story = Stream.concat(Stream.of("The search for safety found a step that the specification forbids."),
-                departure.story().stream().skip(1)).toList();
-        for (int i : conformance) {
-            List<String> actions = lab.criteria().get(i).settings().texts("actions", List.of());
-            if (actions.isEmpty() || actions.stream().map(lab.parts()::get).anyMatch(departure.part().orElse("")::equals)) {
-                found.set(i, new Finding(0, true, story, departure.run(), departure.part()));
-            }
-        }
-    }
-
-    private List<Integer> positions(String kind) {
-        return IntStream.range(0, lab.criteria().size()).filter(i -> lab.criteria().get(i).kind().equals(kind)).boxed().toList();
     }
 
     /** Names the branches that never ran at the criterion that gives most points for the whole code. */

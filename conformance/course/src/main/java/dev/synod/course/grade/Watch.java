@@ -1,5 +1,6 @@
 package dev.synod.course.grade;
 
+import dev.synod.course.answers.AnswerNotation;
 import dev.synod.course.lab.Lab;
 import dev.synod.course.submission.Limits;
 import dev.synod.course.submission.RefusedSubmissionException;
@@ -88,6 +89,7 @@ public final class Watch implements Closeable {
             changed.add(GivenFiles.changed(file));
             changed.add("To restore it, copy " + project.relativize(lab.starter().resolve(file)) + " to " + file + ".");
         }
+        changed.addAll(unreadableAnswers());
         if (!changed.isEmpty()) {
             return refused(changed);
         }
@@ -104,6 +106,15 @@ public final class Watch implements Closeable {
         }
         Grade grade = grader.grade(project);
         return new Grade(lab.with(handIn(), lab.criteria()), grade.submission(), grade.marks(), grade.refused(), grade.isolation());
+    }
+
+    /** Only the grader knows whether an answer is right, but whether it can be read is no secret. */
+    private List<String> unreadableAnswers() throws IOException {
+        try {
+            return AnswerNotation.unreadable(Lab.read(project), Submission.read(project, lab).files());
+        } catch (RefusedSubmissionException reportedByTheGrader) {
+            return List.of();
+        }
     }
 
     /** Returns the lab's files to hand in, and the classes and modules that the student has added to them. */

@@ -1,10 +1,11 @@
 package dev.synod.course.judge;
 
+import dev.synod.course.answers.AnswerNotation;
+import dev.synod.course.refinement.LimitedCheck;
+import dev.synod.trace.Printable;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -19,7 +20,7 @@ final class Answer implements Judge {
 
     @Override
     public Set<String> settings() {
-        return Set.of(FILE, ANSWER);
+        return Set.of(FILE, ANSWER, AnswerNotation.LIKE);
     }
 
     @Override
@@ -30,8 +31,15 @@ final class Answer implements Judge {
         }
         String file = one.settings().text(FILE, "");
         String text = one.handedIn();
-        Map<List<String>, String> right = lines(expected);
-        Map<List<String>, String> given = lines(text.lines().toList());
+        AnswerNotation notation = new AnswerNotation(one.settings().texts(AnswerNotation.LIKE, List.of()), expected);
+        AnswerNotation.Reading key = notation.read(ANSWER, String.join("\n", expected));
+        if (!key.unreadable().isEmpty() || key.entries().isEmpty()) {
+            throw one.settings().wrongValue(ANSWER, "a line that is not like the samples", "lines like those of \"like\"");
+        }
+        AnswerNotation.Reading reading = notation.read(file, text);
+        List<String> unread = reading.unreadable().stream().limit(5).map(LimitedCheck::line).toList();
+        Map<List<String>, String> right = lines(key);
+        Map<List<String>, String> given = lines(reading);
         long hits = given.keySet().stream().filter(right::containsKey).count();
         List<String> wrong = new ArrayList<>();
         given.forEach((words, line) -> {
@@ -40,22 +48,18 @@ final class Answer implements Judge {
             }
         });
         if (hits == right.size() && wrong.isEmpty()) {
-            return Finding.right("All " + hits + " lines are right, and none is missing.");
+            return Finding.right("All " + hits + " lines are right, and none is missing.").plus(unread);
         }
         List<String> story = new ArrayList<>(List.of(file + ": " + hits + " of " + right.size() + " are there."));
-        wrong.stream().sorted().limit(5).forEach(line -> story.add("This is wrong: " + line));
+        wrong.stream().sorted().limit(5).forEach(line -> story.add("This is wrong: " + Printable.line(line)));
+        story.addAll(unread);
         return Finding.part((int) (Math.max(0, hits - wrong.size()) * Finding.ALL / right.size()), story);
     }
 
-    /** Returns the lines by their words in order; without empty ones and comments. */
-    private static Map<List<String>, String> lines(List<String> text) {
+    /** Returns the entries by their words, each once. */
+    private static Map<List<String>, String> lines(AnswerNotation.Reading reading) {
         Map<List<String>, String> lines = new LinkedHashMap<>();
-        for (String line : text) {
-            String bare = line.replaceFirst("#.*", "").strip();
-            if (!bare.isEmpty()) {
-                lines.put(Arrays.stream(bare.toLowerCase(Locale.ROOT).split("[\\s,:]+")).sorted().toList(), bare);
-            }
-        }
+        reading.entries().forEach(entry -> lines.put(entry.getKey(), entry.getValue()));
         return lines;
     }
 }

@@ -30,7 +30,7 @@ final class Property implements Judge {
 
     @Override
     public Set<String> settings() {
-        return Set.of("file", "model", "property", "extends", "without", "broken");
+        return Set.of("file", "model", "instances", "property", "extends", "without", "broken");
     }
 
     @Override
@@ -52,12 +52,17 @@ final class Property implements Judge {
         String property = one.settings().text("property", "");
         String model = one.settings().text("model", "");
         String configuration = model.replaceFirst("\\.tla$", ".cfg");
-        SubmittedModel good = check(one, Map.of(), model, configuration);
-        if (good.standing() == Standing.VIOLATED) {
-            return Finding.wrong(story(good.property() + " is violated although nothing is wrong.", good))
-                    .shownBy(counterexample(one, good, model, configuration));
-        } else if (good.standing() != Standing.HOLDS) {
-            return unusable(good);
+        List<String> instances = new ArrayList<>(List.of(configuration));
+        instances.addAll(one.settings().texts("instances", List.of()));
+        for (String instance : instances) {
+            SubmittedModel good = check(one, Map.of(), model, instance);
+            List<String> where = instance.equals(configuration) ? List.of() : List.of("This is in the instance " + instance + ".");
+            if (good.standing() == Standing.VIOLATED) {
+                return Finding.wrong(story(good.property() + " is violated although nothing is wrong.", good))
+                        .shownBy(counterexample(one, good, model, instance)).plus(where);
+            } else if (good.standing() != Standing.HOLDS) {
+                return unusable(good).plus(where);
+            }
         }
         Map<String, Map<String, String>> broken = one.settings().maps("broken");
         List<String> story = new ArrayList<>();

@@ -96,18 +96,16 @@ public record Submission(String name, Map<String, String> files) {
     /** Returns the files of the nearest directory that has one of those wanted. Archives are opened until there is one. */
     private static Map<String, String> nearest(Path given, Lab lab, Lab wanted, Consumer<Path> inspector)
             throws IOException, RefusedSubmissionException {
-        Path folder = unwrapped(given, wanted);
+        Path folder = unwrapped(given, wanted, inspector);
         if (hasFileToHandIn(folder, wanted)) {
-            inspector.accept(folder);
             return texts(folder, lab);
         }
         try (Archives archives = new Archives(entry -> mayMatter(entry, lab), LONGEST)) {
             for (List<Path> packed = archivesIn(given.toRealPath(), lab); !packed.isEmpty();) {
                 archives.unpack(packed);
-                folder = unwrapped(archives.folder(), wanted);
+                folder = unwrapped(archives.folder(), wanted, inspector);
                 packed = hasFileToHandIn(folder, wanted) ? List.of() : archives.inner();
             }
-            inspector.accept(folder);
             return texts(folder, lab);
         }
     }
@@ -248,7 +246,7 @@ public record Submission(String name, Map<String, String> files) {
      * Returns the folder itself if it has a file to hand in; else the nearest folder inside it that has one, as a zip file often has.
      * A copy inside such a folder is taken for a backup. One outside of it could be the version that is meant, however deep it lies.
      */
-    private static Path unwrapped(Path folder, Lab lab) throws IOException, RefusedSubmissionException {
+    private static Path unwrapped(Path folder, Lab lab, Consumer<Path> inspector) throws IOException, RefusedSubmissionException {
         List<Path> holding = new ArrayList<>();
         List<Path> level = List.of(folder);
         for (int depth = 0; depth <= MOST_WRAPPERS; depth++) {
@@ -268,6 +266,7 @@ public record Submission(String name, Map<String, String> files) {
         for (String path : lab.handIn()) {
             requireSameText(folder, holding, path);
         }
+        holding.forEach(inspector);
         // The files in the others are looked for one by one.
         return holding.isEmpty() ? folder : holding.get(0);
     }
