@@ -1,0 +1,43 @@
+package dev.synod.step;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Questions of the form "can this happen?", each of which <i>Find a path</i> answers with a short run. */
+@NullMarked
+@Tag("sweep")
+class ExamQuestionsTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        paxos; 3; \\E a \\in Node : learned[a] # NONE
+        paxos; 5; \\E a \\in Node : learned[a] # NONE
+        paxos; 3; \\E a, b, c \\in Node : a # b /\\ vBal[a] = vBal[b] /\\ vVal[a] = "X" /\\ vVal[c] = "Y"
+        paxos; 5; \\E a, b, c \\in Node : a # b /\\ vBal[a] = vBal[b] /\\ vVal[a] = "X" /\\ vVal[c] = "Y"
+        synod; 3; \\E p, q \\in Priest : outcome[p] # BLANK /\\ prevDec[q] \\notin {BLANK, outcome[p]}
+        synod; 5; \\A p \\in Priest : outcome[p] # BLANK
+        multi-paxos; 3; \\E p, q \\in Node : p # q /\\ status[p] = "leader" /\\ status[q] = "leader"
+        multi-paxos; 3; \\E p, q \\in Node : applied[p] >= 2 /\\ votes[q] = {} /\\ applied[q] = 0
+        ricart-agrawala; 4; \\E p \\in Process : mode[p] = "critical" /\\ deferred[p] = Process \\ {p}
+        chandy-lamport; 3; Complete /\\ \\E p \\in Process : \\A q \\in Into(p) : recorded[p][q] # << >>
+        """)
+    void isAnswered(String algorithm, int nodes, String question) throws InterruptedException {
+        StepTarget.Options usual = Targets.options(null, null, null, Map.of(), null);
+        Map<String, String> settings = algorithm.equals("paxos") ? Map.of("values", "X,Y") : Map.of();
+        User user = new User(StepTarget.of(algorithm,
+                new StepTarget.Options(null, null, null, usual.specs(), List.of(), List.of(), nodes, settings, null)));
+
+        long start = System.nanoTime();
+        String answer = user.find(question, 100_000);
+        System.out.printf("%.1f s, %s with %d nodes: %s%n", (System.nanoTime() - start) / 1e9, algorithm, nodes, answer);
+
+        assertThat(answer).startsWith("Found");
+        assertThat(user.value(question)).isEqualTo("TRUE");
+        assertThat(user.step()).isLessThan(10 * nodes);
+    }
+}
