@@ -180,6 +180,14 @@ final class CodeStepping<S extends Record, M> implements Stepping {
         return new State(values);
     }
 
+    /** Returns the move for a step of the code, after a restart if its node is down; none if that is down for good. */
+    @SuppressWarnings("unchecked") // The step is one of the position's machines.
+    List<Move> follow(Position from, ManualRun.Move<?> step) {
+        ManualRun.Move<S> own = (ManualRun.Move<S>) step;
+        return !machines(from).down().contains(step.node()) ? List.of(judged(from, own))
+                : restart(from, step.node()).map(back -> List.of(back, judged(back.to(), own))).orElse(List.of());
+    }
+
     /** Returns the move in which a node that is down comes back. */
     Optional<Move> restart(Position from, int node) {
         String name = ensemble.nodes().get(node).name();

@@ -20,10 +20,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A breadth-first search for a position in which a predicate holds. It runs in the background until it ends or is cancelled. */
+/**
+ * A search for a position in which a predicate holds. It runs in the background until it ends or is cancelled. Breadth-first search finds
+ * the shortest path, or shows that there is none; random runs between its steps find the long ones.
+ */
 @NullMarked
 final class PathSearch {
     private static final Duration MOST_TIME = Duration.ofMinutes(10);
+    /** The states that are searched before the first random run, so that a short path is the shortest. */
+    private static final int HEAD_START = 500;
+    /** After so many random runs, they get a tenth of their share, so that a goal which is impossible is not held up. */
+    private static final int EAGER_RUNS = 3_000;
 
     /** The moves to a position that was found, or else why there are none. */
     record Result(@Nullable List<Move> path, String text) {
@@ -83,8 +90,17 @@ final class PathSearch {
         Set<Object> seen = new HashSet<>(List.of(from.key()));
         Deque<Reached> queue = new ArrayDeque<>(List.of(new Reached(null, null, from)));
         Map<String, String> open = new TreeMap<>();
-        while (!queue.isEmpty()) {
+        RandomPaths random = new RandomPaths(stepping, from, (before, move) ->
+                evaluator.allHold(specification.actionConstraints(), before.state(), move.to().state())
+                        && evaluator.allHold(specification.constraints(), move.to().state(), specification.unknown()), this::holds);
+        for (int expanded = 0; !queue.isEmpty(); expanded++) {
             LimitException.checkInterrupt();
+            boolean isRandomsTurn = seen.size() > HEAD_START && (random.runs() < EAGER_RUNS || expanded % 10 == 0);
+            List<Move> found = isRandomsTurn ? random.attempt().orElse(null) : null;
+            if (found != null) {
+                return new Result(found, "Found after " + Words.of(found.size(), "step") + ", in " + Words.of(random.runs(), "random run")
+                        + " with seed " + RandomPaths.SEED + ". A shorter path may exist.");
+            }
             Reached at = queue.remove();
             State state = at.position().state();
             Choices choices = stepping.moves(at.position(), null, Map.of(), true);
@@ -103,7 +119,8 @@ final class PathSearch {
                 }
                 states.set(seen.size());
                 if (seen.size() > most) {
-                    return new Result(null, "Unknown: it holds in none of the first " + Words.of(most, "state") + ". Raise the limit.");
+                    return new Result(null, "Unknown: not found in the first " + Words.of(most, "state") + " or in "
+                            + Words.of(random.runs(), "random run") + ". It may still be possible; raise the limit.");
                 }
             }
         }

@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -295,7 +294,6 @@ public final class Session {
         }
     }
 
-    /** Draws an action first and then one of its steps, so that an action with many arguments does not crowd out the others. */
     private void random(JsonNode request, ObjectNode answer) {
         int count = Math.max(1, Math.min(MOST_RANDOM, request.path("count").asInt(1)));
         long seed = request.hasNonNull("seed") ? request.get("seed").asLong() : new SplittableRandom().nextInt(1_000_000);
@@ -304,10 +302,7 @@ public final class Session {
             SplittableRandom random = new SplittableRandom(seed);
             List<Move> taken = new ArrayList<>();
             for (List<Move> next = from.all.moves(); !next.isEmpty();) {
-                List<List<Move>> actions = List.copyOf(next.stream()
-                        .collect(Collectors.groupingBy(Move::action, LinkedHashMap::new, Collectors.toList())).values());
-                List<Move> steps = actions.get(random.nextInt(actions.size()));
-                Move move = steps.get(random.nextInt(steps.size()));
+                Move move = RandomPaths.draw(next, random);
                 taken.add(move);
                 next = taken.size() == count ? List.of() : from.subject.stepping().moves(move.to(), null, Map.of(), false).moves();
             }

@@ -2,10 +2,14 @@ package dev.synod.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,6 +42,31 @@ class ExamQuestionsTest {
 
         assertThat(answer).startsWith("Found");
         assertThat(user.value(question)).isEqualTo("TRUE");
-        assertThat(user.step()).isLessThan(10 * nodes);
+        assertThat(user.step()).isLessThan(12 * nodes);
+    }
+
+    @Test
+    void aSearchGoesOnFromTheUsersState() throws InterruptedException {
+        User user = new User(Targets.of("synod")).take("TryNewBallot p1 0)").take("SendNextBallot").send("drop", "index", 0);
+
+        assertThat(user.find("outcome.p1 # BLANK /\\ lastTried.p1 = 0", 100_000)).contains("random run");
+        assertThat(user.value("outcome.p1 # BLANK")).isEqualTo("TRUE");
+    }
+
+    /** Breadth-first search would need a million states, and a random walk wanders. */
+    @Test
+    void aWalkOfASpecificationIsShortened(@TempDir Path folder) throws Exception {
+        Path module = Files.writeString(folder.resolve("Deep.tla"), """
+                ---- MODULE Deep ----
+                EXTENDS Integers
+                VARIABLES x, noise
+                Init == x = 0 /\\ noise = 0
+                Up == x' = x + 1 /\\ UNCHANGED noise
+                Noise(n) == noise' = (7 * noise + n) % 100003 /\\ UNCHANGED x
+                Next == Up \\/ \\E n \\in 1..7 : Noise(n)
+                ====
+                """);
+
+        assertThat(new User(Targets.of(module)).find("x = 20", 5_000)).startsWith("Found after 20 steps").contains("random run");
     }
 }

@@ -7,6 +7,7 @@ import dev.synod.runtime.Ways;
 import dev.synod.runtime.network.Letter;
 import dev.synod.runtime.network.Network;
 import dev.synod.runtime.network.ReliableNetwork;
+import dev.synod.runtime.simulation.ManualRun;
 import dev.synod.runtime.system.Chance;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -67,6 +68,19 @@ final class Execution<S extends Record> {
         repeats = network.repeats();
         unordered = repeats || network instanceof ReliableNetwork;
         together = network.inRounds() || network.memory() != null;
+        steps.start().ifPresent(this::resume);
+    }
+
+    private void resume(ManualRun<S, ?> start) {
+        locals.replaceAll(local -> steps.local(local.node, start.states().get(local.node)));
+        network = start.network();
+        traitors = start.traitors();
+        for (ManualRun.Message message : together ? List.<ManualRun.Message>of() : start.messages()) {
+            Envelope envelope = new Envelope(steps.interned(message.letter()), 0);
+            envelope.delivered = message.copies() == 0;
+            everSent.add(envelope.letter);
+            inTransit.add(envelope);
+        }
     }
 
     Ensemble<S, ?> ensemble() {

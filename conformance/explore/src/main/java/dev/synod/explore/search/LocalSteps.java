@@ -5,6 +5,7 @@ import dev.synod.runtime.MachineAction.Transition;
 import dev.synod.runtime.Treason;
 import dev.synod.runtime.Ways;
 import dev.synod.runtime.network.Letter;
+import dev.synod.runtime.simulation.ManualRun;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,13 @@ final class LocalSteps<S extends Record> {
     /** The actions for which a supply was cut. */
     private final Set<String> infinite = new HashSet<>();
     private long evaluations;
+    /** Where runs begin; null for the initial state. */
+    private @Nullable ManualRun<S, ?> start;
+
+    LocalSteps(ManualRun<S, ?> start) {
+        this(start.ensemble());
+        this.start = start;
+    }
 
     LocalSteps(Ensemble<S, ?> ensemble) {
         this.ensemble = ensemble;
@@ -58,6 +67,15 @@ final class LocalSteps<S extends Record> {
 
     Ensemble<S, ?> ensemble() {
         return ensemble;
+    }
+
+    Optional<ManualRun<S, ?>> start() {
+        return Optional.ofNullable(start);
+    }
+
+    /** Returns the one object for all equal letters. */
+    Letter interned(Letter letter) {
+        return letters.computeIfAbsent(new StateKey(letter), key -> letter);
     }
 
     Ways<S, ?> ways() {
@@ -86,7 +104,7 @@ final class LocalSteps<S extends Record> {
         // Only messages to the same node have an order that matters, and that of a set's elements differs between processes.
         List<Letter> sent = new ArrayList<>(ensemble.letters(node, transition));
         sent.sort(Comparator.comparingInt(Letter::to));
-        sent.replaceAll(letter -> letters.computeIfAbsent(new StateKey(letter), key -> letter));
+        sent.replaceAll(this::interned);
         return new Move<>(node, before, taken, transition, kind, List.copyOf(sent));
     }
 

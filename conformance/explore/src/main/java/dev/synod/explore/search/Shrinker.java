@@ -4,6 +4,8 @@ import dev.synod.runtime.FailedMachineException;
 import dev.synod.runtime.Ways;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Shortens a failing run by leaving out steps, in ever smaller blocks. A later step that is then impossible is left out too. */
 @NullMarked
-final class Shrinker {
+public final class Shrinker {
     private static final int MOST_ATTEMPTS = 1_500;
     private static final int MOST_SHORT_RUNS = 1_000;
 
@@ -24,24 +26,33 @@ final class Shrinker {
      * @param failsAfter the number of steps after which a run fails; negative if it does not
      */
     static <S extends Record> Execution<S> shrink(LocalSteps<S> steps, List<Move<S>> failing, ToIntFunction<Execution<S>> failsAfter) {
-        List<Move<S>> best = List.copyOf(failing);
+        return execution(steps, shorten(failing, fewer -> {
+            Execution<S> run = new Execution<>(steps);
+            fewer.forEach(move -> run.like(move).ifPresent(run::take));
+            int length = failsAfter.applyAsInt(run);
+            return length < 0 ? Optional.empty() : Optional.of(List.copyOf(run.path().subList(0, length)));
+        }));
+    }
+
+    /**
+     * Returns a run of any kind that is no longer.
+     *
+     * @param attempt returns the run that some of the steps give, if it is as good
+     */
+    public static <M> List<M> shorten(List<M> found, Function<List<M>, Optional<List<M>>> attempt) {
+        List<M> best = List.copyOf(found);
         int attempts = 0;
         int block = Math.max(1, best.size() / 2);
         while (block > 0 && attempts < MOST_ATTEMPTS) {
             int before = best.size();
             for (int from = best.size() - block; from >= 0 && attempts++ < MOST_ATTEMPTS; from = Math.min(from, best.size()) - block) {
-                List<Move<S>> fewer = new ArrayList<>(best);
+                List<M> fewer = new ArrayList<>(best);
                 fewer.subList(from, from + block).clear();
-                Execution<S> run = new Execution<>(steps);
-                fewer.forEach(move -> run.like(move).ifPresent(run::take));
-                int length = failsAfter.applyAsInt(run);
-                if (length >= 0) {
-                    best = List.copyOf(run.path().subList(0, length));
-                }
+                best = attempt.apply(fewer).orElse(best);
             }
             block = block == 1 && best.size() < before ? 1 : block / 2;
         }
-        return execution(steps, best);
+        return best;
     }
 
     /**
