@@ -31,6 +31,7 @@ import dev.synod.tlc.check.Vacuity;
 import dev.synod.tlc.check.WorkFiles;
 import dev.synod.tlc.diagnostic.ModelDiagnostic;
 import dev.synod.tlc.download.ToolsSetting;
+import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelExtras;
 import dev.synod.tlc.manifest.ModelFinder;
@@ -253,6 +254,8 @@ final class CheckCommand implements Callable<Integer> {
             spec.commandLine().getErr().println("warning: --host has no effect without --distributed");
         }
         CheckListener listener = listener();
+        // A recorded result lacks the run that a model which is meant to fail is selected for.
+        rerun |= !models.isEmpty() && found.size() == 1 && found.get(0).expectation().result() != ExpectedResult.SUCCESS;
         CheckSettings settings = settings(from.get(0));
         CheckRunner runner = new CheckRunner(settings, checker, options().random(depth, seed), secondOpinion, counterexamples);
         Checker configured = new Checker(settings, listener).usingIdleCores(!pin).analyzing(Vacuity.of(!noVacuity, strict));

@@ -16,6 +16,7 @@ import dev.synod.replay.TraceFormats;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
+import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.Checker;
@@ -29,6 +30,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -145,7 +148,7 @@ final class AlgorithmSection {
         ArrayNode proofs = node.putArray("proofs");
         boolean proved = true;
         boolean onlyBackground = true;
-        for (Path file : files) {
+        for (Path file : importedFirst(files)) {
             ProofResults.Result result = new ProofResults(work).of(file);
             proof(proofs, file, result);
             onlyBackground &= Files.isRegularFile(file) && Files.readString(file, StandardCharsets.ISO_8859_1).contains("(* Lesson: ");
@@ -157,6 +160,16 @@ final class AlgorithmSection {
             });
         }
         node.put("proof", proved && !onlyBackground);
+    }
+
+    /** A module imports all that its imports do, and more. So in the order of that number, a proof comes before those that cite it. */
+    private static List<Path> importedFirst(Set<Path> files) throws IOException {
+        Map<Path, Long> imported = new HashMap<>();
+        for (Path file : files) {
+            List<Path> modules = Files.isRegularFile(file) ? ModuleScan.files(file, List.of()) : List.of();
+            imported.put(file, modules.stream().filter(files::contains).count());
+        }
+        return files.stream().sorted(Comparator.comparing(imported::get)).toList();
     }
 
     private void proof(ArrayNode proofs, Path file, ProofResults.Result result) {

@@ -89,7 +89,8 @@ final class ModelSection {
             } catch (SpecException e) {
                 return;
             }
-            if (recorded.result().verdict() instanceof Verdict.Ok) {
+            // The counterexample of an invariant violates it as a trace too.
+            if (recorded.result().verdict() instanceof Verdict.Ok || recorded.result().verdict() instanceof Verdict.Violated) {
                 ObjectNode trace = report.putObject("trace");
                 trace.setAll(recorded.summary());
                 trace.put("id", page.unique("model." + model.name().replaceAll("[^A-Za-z0-9._-]", "-")));

@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes values as briefly as a slide needs them: without quotation marks, and messages without the names of their fields.
+ * Writes values as briefly as a slide needs them: without quotation marks, and messages with or without the names of their fields.
  *
  * @param nothing the value that stands for null, if there is one
  */
@@ -73,10 +73,10 @@ record SlideText(@Nullable Value nothing) {
     }
 
     /** Returns a message as its type and the values of its fields, in the order of their declaration. */
-    String message(Record message, Value value) {
+    String message(Record message, Value value, boolean named) {
         Map<String, Value> fields = entries(value);
-        List<String> parts = RecordShape.of(message.getClass()).names().stream().map(fields::get).filter(Objects::nonNull).map(this::of)
-                .toList();
+        List<String> parts = RecordShape.of(message.getClass()).names().stream().filter(fields::containsKey)
+                .map(name -> (named ? name + ": " : "") + of(Objects.requireNonNull(fields.get(name)))).toList();
         return message.getClass().getSimpleName() + (parts.isEmpty() ? "" : joined(parts.stream(), "(", ")"));
     }
 
@@ -84,20 +84,26 @@ record SlideText(@Nullable Value nothing) {
      * Returns a template with the value of a field for each {@code {path.to.field}}. Several paths with commas between them give a
      * tuple, which is a dash if a part is null, or else the word after a bar. A placeholder that names no field stays as it is.
      */
-    String filled(String template, Value record) {
+    String filled(String template, Value record, boolean named) {
         return FIELD.matcher(template).replaceAll(match -> {
             List<Value> parts = new ArrayList<>();
+            List<String> texts = new ArrayList<>();
+            // A placeholder that is part of a word, such as the message's name, gets no name of its own.
+            boolean isField = match.start() > 0 && !Character.isLetterOrDigit(template.charAt(match.start() - 1));
             for (String path : match.group(1).split(",", -1)) {
                 List<Value> found = at(record, path);
                 if (found.isEmpty()) {
                     return Matcher.quoteReplacement(match.group());
                 }
                 parts.addAll(found);
+                String name = named && isField ? path.substring(path.lastIndexOf('.') + 1) + ": " : "";
+                found.forEach(part -> texts.add(name + of(part)));
             }
             if (match.group(1).contains(",") && nothing != null && parts.contains(nothing)) {
-                return Objects.requireNonNullElse(match.group(2), of(nothing));
+                String whole = named && isField ? match.group(1).split("[.,]", -1)[0] + ": " : "";
+                return whole + Objects.requireNonNullElse(match.group(2), of(nothing));
             }
-            return Matcher.quoteReplacement(parts.size() == 1 ? of(parts.get(0)) : joined(parts.stream().map(this::of), "(", ")"));
+            return Matcher.quoteReplacement(texts.size() == 1 ? texts.get(0) : joined(texts.stream(), "(", ")"));
         });
     }
 

@@ -129,11 +129,11 @@ final class Slides {
             case INITIAL -> "The initial state.";
             case STUTTER -> "Nothing changes.";
             case RESTART -> move.node() + " restarts.";
-            case DROP -> "The network loses " + message(Objects.requireNonNull(move.letter())) + " on its way to " + move.node() + ".";
-            case DUPLICATE -> "The network duplicates " + message(Objects.requireNonNull(move.letter())) + ".";
+            case DROP -> "The network loses " + message(Objects.requireNonNull(move.letter()), false) + " on its way to " + move.node() + ".";
+            case DUPLICATE -> "The network duplicates " + message(Objects.requireNonNull(move.letter()), false) + ".";
             case LOGGED -> call + ", as logged; not checked.";
             case STEP -> move.received().isEmpty() ? call : move.node() + " receives "
-                    + move.received().stream().map(this::message).collect(Collectors.joining(", ")) + ": " + move.action() + ".";
+                    + move.received().stream().map(letter -> message(letter, false)).collect(Collectors.joining(", ")) + ": " + move.action() + ".";
         };
     }
 
@@ -198,7 +198,7 @@ final class Slides {
 
     private void addMessages(ObjectNode slide, Move move, ManualRun<?, ?> run, List<RunTree.Node> used) {
         BiConsumer<Letter, String> add = (letter, state) -> slide.withArray("messages").addObject().put("from", letter.from())
-                .put("to", letter.to()).put("text", message(letter)).put("state", state);
+                .put("to", letter.to()).put("text", message(letter, false)).put("named", message(letter, true)).put("state", state);
         move.received().forEach(letter -> add.accept(letter, "received"));
         used.forEach(event -> event.move().received().forEach(letter -> add.accept(letter, "used")));
         List<ManualRun.Message> flying = run.messages().stream().filter(message -> !run.network().crashed().contains(message.letter().to()))
@@ -212,9 +212,9 @@ final class Slides {
         }
     }
 
-    private String message(Letter letter) {
+    private String message(Letter letter, boolean named) {
         Value value = subject.code().message(letter);
-        return narration.label(letter.message().getClass().getSimpleName()).map(template -> text.filled(template, value))
-                .orElseGet(() -> text.message(letter.message(), value));
+        return narration.label(letter.message().getClass().getSimpleName()).map(template -> text.filled(template, value, named))
+                .orElseGet(() -> text.message(letter.message(), value, named));
     }
 }

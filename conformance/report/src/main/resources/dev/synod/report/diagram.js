@@ -1,6 +1,9 @@
 const ROW = 26;
 /** A row of a folded diagram has a second line, which says why it is there. */
 const STORY_ROW = 42;
+/** The height of a further line of that text, and the greatest width of a character in it. */
+const WHY_LINE = 16;
+const WHY_CHARACTER = 7.5;
 const FOLD_ROW = 22;
 const LANE = 46;
 const WIDEST_LANE = 130;
@@ -214,14 +217,18 @@ function Diagram({ view, selected, onSelect, hits, shows, unfolded }) {
   const [choice, setChoice] = useState(null);
   const isFolded = Boolean(story) && (choice ? choice.folded : !unfolded);
   const slots = useMemo(() => isFolded ? foldedRows(events.size, [...story.keys(), ...view.landmarks || [], selected]) : null, [view, isFolded, selected]);
+  const lane = Math.floor(Math.min(WIDEST_LANE, Math.max(LANE * 0.7, (size.width * (1 - TEXT_SHARE) - MARGIN) / index.nodes.length)));
+  const width = MARGIN + lane * index.nodes.length;
+  // The reason for a row holds the value that decides the failure, so it wraps instead of being cut off.
+  const perLine = Math.max(10, Math.floor((size.width - width - 12) / WHY_CHARACTER));
+  const whyLines = (row) => (story.get(row) || "").match(new RegExp(`\\S.{0,${perLine - 1}}(?=\\s|$)|\\S{${perLine}}`, "g")) || [];
+  const storyRow = (row) => STORY_ROW + WHY_LINE * Math.max(0, whyLines(row).length - 1);
   const tops = [0];
-  (slots || []).forEach((slot, line) => tops.push(tops[line] + (slot.folded ? FOLD_ROW : STORY_ROW)));
+  (slots || []).forEach((slot, line) => tops.push(tops[line] + (slot.folded ? FOLD_ROW : storyRow(slot.first))));
   const topOf = (line) => slots ? tops[line] : line * ROW;
   const lineAt = (y) => slots ? tops.findLastIndex((each) => each <= y) : Math.floor(y / ROW);
   const lines = slots ? slots.length : events.size;
   const lineOf = (row) => slots ? slots.findIndex((slot) => slot.last >= row) : row;
-  const lane = Math.floor(Math.min(WIDEST_LANE, Math.max(LANE * 0.7, (size.width * (1 - TEXT_SHARE) - MARGIN) / index.nodes.length)));
-  const width = MARGIN + lane * index.nodes.length;
   const whole = { ...view, width, topOf, laneX: (i) => MARGIN + (i + 0.5) * lane, nameOf: (row) => messageName(events, row) };
 
   useLayoutEffect(() => setChoice(null), [unfolded]);
@@ -241,9 +248,10 @@ function Diagram({ view, selected, onSelect, hits, shows, unfolded }) {
   }, []);
 
   const reveal = (row) => {
-    const y = topOf(Math.max(0, lineOf(row)));
+    const line = Math.max(0, lineOf(row));
+    const y = topOf(line);
     const element = box.current;
-    const visible = element.clientHeight - (isFolded ? STORY_ROW : ROW);
+    const visible = element.clientHeight - (isFolded ? topOf(line + 1) - y : ROW);
     if (y < element.scrollTop + ROW) {
       element.scrollTop = y - visible / 3;
     } else if (y > element.scrollTop + visible - (isFolded ? 0 : 2 * ROW)) {
@@ -252,7 +260,7 @@ function Diagram({ view, selected, onSelect, hits, shows, unfolded }) {
     }
     setTop(element.scrollTop);
   };
-  useLayoutEffect(() => reveal(selected), [selected, isFolded]);
+  useLayoutEffect(() => reveal(selected), [selected, isFolded, isFolded && perLine]);
   useLayoutEffect(() => choice ? reveal(choice.row) : undefined, [choice]);
 
   const last = Math.min(lines - 1, lineAt(top + size.height) + 7);
@@ -265,7 +273,7 @@ function Diagram({ view, selected, onSelect, hits, shows, unfolded }) {
       ? h("div", { key: "fold" + row, class: "fold", role: "option", "aria-selected": false, style: place, onClick: () => setChoice({ folded: false, row }) },
         h("span", { class: "n", style: { width: MARGIN + "px" } }, "\u22ee"),
         h("span", { class: "what", style: { left: width + 8 + "px" } }, "show " + plural(slots[line].last - row + 1, "other event")))
-      : h(EventRow, { key: row, view, row, width, place, why: isFolded && story.get(row), selected: row === selected, hit: hits && hits.has(row),
+      : h(EventRow, { key: row, view, row, width, place, why: isFolded && whyLines(row).join(" \n"), selected: row === selected, hit: hits && hits.has(row),
         dim: shows && !shows(row), onSelect }));
   }
   return h("div", { class: classes("diagram", isFolded && "causal") },

@@ -151,6 +151,19 @@ function ModelPage({ model, algorithm, state }) {
   const explanation = failureFindings.filter((f) => f.id === "property-comment" || f.id === "cause");
   const violated = new Set(outcome ? outcome.properties : []);
   const fact = (label, value) => value === undefined || value === null ? null : h(Fragment, null, h("dt", null, label), h("dd", null, value));
+  const figures = h("dl", { class: "figures" },
+    fact("expected", expectation(model.expected)),
+    outcome ? fact("found", outcome.properties.length ? words(outcome.kind) + " of " + outcome.properties.join(", ") : words(outcome.kind)) : null,
+    fact("distinct states", outcome && outcome.distinct !== undefined ? count(outcome.distinct)
+      + (model.expected.distinctStates !== undefined ? (model.expected.distinctStates === outcome.distinct ? ", as pinned" : ", pinned are " + count(model.expected.distinctStates)) : "")
+      : model.expected.distinctStates === undefined ? null : count(model.expected.distinctStates) + " are pinned"),
+    outcome ? fact("states generated", outcome.generated === undefined ? null : count(outcome.generated)) : null,
+    outcome ? fact("depth", outcome.depth) : null,
+    outcome ? fact("time", (outcome.millis / 1000).toFixed(1) + " s, " + plural(outcome.workers, "worker")) : null,
+    outcome ? fact("tool", outcome.toolVersion) : null,
+    model.run ? fact("run", when(model.run.when)) : null,
+    fact("module", h(Link, { to: "module/" + model.module }, DATA.modules[model.module].path)));
+  const hasRun = Boolean(report && report.behaviour && report.behaviour.length);
   return h("main", { class: "model" },
     h("p", { class: "kicker" }, "Model of ", h(Link, { to: "algorithm/" + algorithm.name }, algorithm.name)),
     h("h1", null, model.name, " ", h(Badge, { kind: status.kind }, status.text)),
@@ -160,18 +173,7 @@ function ModelPage({ model, algorithm, state }) {
     model.run && !model.run.current ? h("p", { class: "about" }, "Since it was run on " + when(model.run.when) + ", the model, something that its result depends on, or the settings of the check have changed.") : null,
     report && report.reasons.length ? h("section", { class: "verdict bad" }, h("h2", null, "Not as expected"), report.reasons.map((r) => h("p", { key: r }, r)),
       explanation.map((f) => f.id === "cause" ? h(Cause, { key: f.id, cause: f }) : h("blockquote", { key: f.id }, f.message))) : null,
-    h("dl", { class: "figures" },
-      fact("expected", expectation(model.expected)),
-      outcome ? fact("found", outcome.properties.length ? words(outcome.kind) + " of " + outcome.properties.join(", ") : words(outcome.kind)) : null,
-      fact("distinct states", outcome && outcome.distinct !== undefined ? count(outcome.distinct)
-        + (model.expected.distinctStates !== undefined ? (model.expected.distinctStates === outcome.distinct ? ", as pinned" : ", pinned are " + count(model.expected.distinctStates)) : "")
-        : model.expected.distinctStates === undefined ? null : count(model.expected.distinctStates) + " are pinned"),
-      outcome ? fact("states generated", outcome.generated === undefined ? null : count(outcome.generated)) : null,
-      outcome ? fact("depth", outcome.depth) : null,
-      outcome ? fact("time", (outcome.millis / 1000).toFixed(1) + " s, " + plural(outcome.workers, "worker")) : null,
-      outcome ? fact("tool", outcome.toolVersion) : null,
-      model.run ? fact("run", when(model.run.when)) : null,
-      fact("module", h(Link, { to: "module/" + model.module }, DATA.modules[model.module].path))),
+    hasRun ? null : figures,
     report ? report.notes.filter((n) => !explanation.some((f) => n.includes(f.message))).map((n) => n.includes("\n") ? h("pre", { class: "scroll", tabIndex: 0, key: n }, n)
       : h("p", { class: "note", key: n }, n)) : null,
     (report && report.findings || []).filter((f) => f.severity !== "note" && f.id !== "parser-warning").map((f, i) =>
@@ -179,7 +181,8 @@ function ModelPage({ model, algorithm, state }) {
         + f.message + " [" + f.id + "]" + (f.remedy ? ". " + f.remedy : ""))),
     outcome && outcome.message ? h("pre", { class: "scroll", tabIndex: 0 }, (outcome.place ? outcome.place + ": " : "") + outcome.message) : null,
     invariants.length + properties.length ? h("section", null, h("h2", null, "Properties"),
-      h("ul", { class: "properties" }, [...invariants.map((n) => [n, "invariant"]), ...properties.map((n) => [n, "property"])].map(([name, kind]) => {
+      h("ul", { class: "properties" }, [...invariants.map((n) => [n, "invariant"]), ...properties.map((n) => [n, "property"])]
+        .sort(([a], [b]) => violated.has(b) - violated.has(a)).map(([name, kind]) => {
         const found = definition(model.module, name);
         const text = violated.size > 1 && violated.has(name) ? ["open", "perhaps violated"] : violated.has(name) ? ["bad", "violated"]
           : outcome && outcome.kind === "SUCCESS" && report.verdict !== "UNDECIDED" ? (model.run.current ? ["ok", "holds"] : ["open", "held, changed since"])
@@ -187,7 +190,8 @@ function ModelPage({ model, algorithm, state }) {
         return h("li", { key: name }, h(Badge, { kind: text[0] }, text[1]), " ", found ? h(Link, { to: "module/" + found.module + "/line/" + found.start }, name) : name,
           h("small", null, " ", kind), found && found.comment < found.start ? h("span", { class: "note" }, " ", prose(found)) : null);
       }))) : null,
-    report && report.behaviour && report.behaviour.length ? h(Counterexample, { model, report, state }) : null,
+    hasRun ? h(Counterexample, { model, report, state }) : null,
+    hasRun ? h("section", null, h("h2", null, "The search"), figures) : null,
     h(ActionCounts, { model, report }),
     h("details", null, h("summary", null, "Configuration: " + model.configName), h("pre", { class: "scroll", tabIndex: 0 }, model.config)));
 }

@@ -512,9 +512,16 @@ class ReportPageTest {
         browser.open(page, "model/chang-roberts/MCChangRobertsUnfair").untilText("h1", "MCChangRobertsUnfair")
                 .untilText(".short", "ReceiveElect");
         assertThat(browser.all(".short .message")).isNotEmpty();
+        assertThat(browser.text("main")).containsSubsequence("Properties", "violated", "Counterexample", "distinct states");
         assertThat(browser.text(".states")).contains("ReceiveElect(p = ");
         browser.one(".short .row").click();
         browser.untilText(".inspector h3", "State 2");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void drawsTheCounterexampleOfAnInvariantToo() {
+        browser.open(page, "model/synod/MCSynodB3").untilText("h1", "MCSynodB3").untilText(".short", "Receive");
         assertThat(browser.complaints()).isEmpty();
     }
 
@@ -524,6 +531,8 @@ class ReportPageTest {
         assertThat(browser.text("main")).contains("synod check --model synod/MCSynod", "100,164 are pinned");
         browser.open(page, "algorithm/synod").untilText("h1", "synod");
         assertThat(browser.text(".not-run")).contains("synod audit synod", "synod explore synod");
+        assertThat(browser.text("main")).containsSubsequence("SynodDecides_proof.tla: not run", "SynodRetries_proof.tla: not run")
+                .containsSubsequence("Synod_proof.tla: not run", "Refinement_proof.tla: not run");
     }
 
     @Test

@@ -48,6 +48,8 @@ class NarratedRunsTest {
         List<JsonNode> run = slides("paxos/highest-number");
         assertThat(drawn(run.get(2))).contains("Promise(3, " + NONE + ")");
         assertThat(drawn(saying(run, "It reports (4, B)"))).contains("Promise(11, (3, A))", "Promise(11, (4, B))");
+        assertThat(saying(run, "It reports (4, B)").findValuesAsText("named")).contains("Promise(n: 11, (vBal: 4, vVal: B))");
+        assertThat(saying(run, "4 is higher than 3").findValuesAsText("named")).contains("Accept(n: 11, val: B)");
         assertThat(shown(saying(run, "reports two values"), "heard")).contains("{[3, A], [4, B]}");
         assertThat(drawn(saying(run, "4 is higher than 3"))).contains("Accept(11, B)");
         assertThat(shown(saying(run, "B is chosen, while"), "chosen")).containsExactly("{B}");

@@ -11,6 +11,7 @@ import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelChecker;
+import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.StopOnShutdown;
 import dev.synod.tlc.check.TlcOptions;
 import dev.synod.tlc.check.Vacuity;
@@ -87,7 +88,10 @@ public record CheckRunner(CheckSettings settings, ModelChecker engine, TlcOption
                 CheckedModel explained = new Explanations(settings, engine, options).of(report.models().get(at));
                 checker.amendLastRun(explained);
                 CheckedModel found = explained.of(models.get(at)).with(ModelExtras.pairing(models.get(at)).stream().toList());
-                reports.add(counterexamples == null ? found : CounterexampleFile.write(found, counterexamples, settings.library()));
+                // Whoever selects one model that is meant to fail wants to see how it does.
+                boolean isShown = models.size() == 1 && found.verdict() == ModelVerdict.AS_EXPECTED && !found.upToDate();
+                Path folder = counterexamples == null && isShown ? settings.work().resolve("counterexamples") : counterexamples;
+                reports.add(folder == null ? found : CounterexampleFile.write(found, folder, settings.library()));
             }
             return presenter.present(CheckedModels.of(reports, report.duration()));
         } finally {

@@ -22,7 +22,8 @@
 /** @typedef {{ name: string, text: string, changed?: boolean, slots?: (Entry | null)[] }} Shown A log has slots. */
 /** @typedef {{ fields: Record<string, string>, changed: boolean }} Entry */
 /** @typedef {{ name: string, role: string, acts: boolean, down: boolean, traitor: boolean, values: Shown[] }} SlideNode */
-/** @typedef {{ from: number, to: number, text: string, state: "sent" | "waiting" | "received" | "used" }} Message */
+/** @typedef {"sent" | "waiting" | "received" | "used"} MessageState */
+/** @typedef {{ from: number, to: number, text: string, named: string, state: MessageState }} Message */
 /** @typedef {{ step: number, node: number, action: string, crash: boolean, used: boolean, from: number[] }} PastEvent From rows. */
 /** @typedef {{ name: string, kind: string, value?: string, error?: string, bounded: string | null }} Check */
 /** @typedef {{ svg?: PictureElement, note: string }} Picture */

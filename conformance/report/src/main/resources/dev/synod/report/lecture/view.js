@@ -42,6 +42,7 @@ export function Lecture({ slide, hasBack, hasForward, onMove, busy = false, chil
       h("button", { type: "button", id: "slide-back", disabled: !hasBack, onClick: () => onMove("back") }, "\u2039 Back"),
       h("button", { type: "button", id: "slide-forward", disabled: !hasForward, onClick: () => onMove("forward") }, "Forward \u203a"),
       h("output", null, `step ${slide.step} of ${slide.steps}`),
+      h(FieldNames, { slide }),
       children,
       document.fullscreenEnabled && h("button", { type: "button", onClick: toggleFullScreen }, "Full screen")));
 }
@@ -80,6 +81,15 @@ function Caption({ sentence, alerts }) {
   });
   return h("div", { ref: box, class: alerts.length > 0 ? "caption wrong" : "caption", "aria-live": "polite" },
     h("p", null, alerts.length > 0 && h("strong", null, alerts.join(" ")), sentence));
+}
+
+/**
+ * Repeats the message that the step is about with the names of its fields, for which its arrow has no room.
+ * @param {{ slide: Slide }} props
+ */
+function FieldNames({ slide }) {
+  const [message] = ["received", "sent", "used"].flatMap((state) => slide.messages.filter((each) => each.state === state));
+  return message && message.named !== message.text ? h("span", { class: "fields" }, message.named) : null;
 }
 
 /** @param {{ slide: Slide, undrawn: number }} props */
