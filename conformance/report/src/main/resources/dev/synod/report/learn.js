@@ -109,15 +109,11 @@ function isInSteps(module) {
   return moduleLines(module).some((line) => !line.comment && /^\s*<1>/.test(line.text));
 }
 
-/** The proofs of an algorithm, those in steps first. A proof that another extends comes after that one. */
+/** The proofs of an algorithm, after those of its family's library. The data has each proof before those that cite it. */
 function LessonProofs({ algorithm }) {
-  const all = [...algorithm.proofs, ...algorithm.background || []];
-  const users = (proof) => all.filter((other) => other !== proof
-    && new RegExp("^EXTENDS .*\\b" + DATA.modules[proof.text].name + "\\b", "m").test(DATA.modules[other.text].text));
-  const depth = (proof, limit = all.length) => limit === 0 ? 0 : Math.max(0, ...users(proof).map((user) => 1 + depth(user, limit - 1)));
-  const sorted = [...all].sort((a, b) => isInSteps(b.text) - isInSteps(a.text) || depth(a) - depth(b));
+  const all = [...algorithm.background || [], ...algorithm.proofs];
   return all.length === 0 ? null : h("section", { class: "proofs" }, h("h2", null, "Proofs"),
-    sorted.map((proof) => h(LessonProof, { key: proof.text, proof })));
+    all.map((proof) => h(LessonProof, { key: proof.text, proof })));
 }
 
 /** A proof's header as text, the recorded result of checking it, and on demand the proof itself. */
