@@ -128,7 +128,7 @@
       <includes>
         <include>specs/**</include>
         <include>traces/**</include>
-        <include>impl/algorithms/src/main/java/**</include>
+        <include>impl/algorithms/src/*/java/**</include>
         <include>impl/runtime/src/main/resources/META-INF/rewrite/synod.yml</include>
         <include>conformance/audit/src/test/resources/audit-survivors.tsv</include>
         <include>conformance/audit/src/test/resources/surviving-mutants.tsv</include>

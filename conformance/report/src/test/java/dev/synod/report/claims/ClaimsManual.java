@@ -76,9 +76,14 @@ final class ClaimsManual {
         text.append("System model: ").append(claims.system()).append(". ").append(link("Specification", entry.folder));
         Optional<Path> code = providerSource(entry.name);
         code.ifPresent(file -> text.append(", ").append(link("code", file.getParent())));
+        code.map(file -> Path.of(file.getParent().toString().replaceFirst("src.main(?=.java.dev)", "src/test"))).filter(Files::isDirectory)
+                .ifPresent(tests -> text.append(", ").append(link("tests", tests)));
+        Path traces = root.resolve("traces").resolve(specs.relativize(entry.folder));
+        if (Files.isDirectory(traces)) {
+            text.append(", ").append(link("traces", traces));
+        }
         text.append(".\n\n| Kind | Claim | Status | Evidence and command |\n|---|---|---|---|\n");
 
-        Path traces = root.resolve("traces").resolve(specs.relativize(entry.folder));
         EvidenceFinder finder = new EvidenceFinder(claims, entry.folder, traces, search);
         List<Path> uncited = new ArrayList<>(files(entry.folder, "_proof.tla"));
         for (Claim claim : claims.claims()) {
