@@ -146,7 +146,10 @@ public final class RowDoubts {
 
     /** Returns why a step that is enabled at the end may not be; null if it is. */
     @Nullable String enabled(Plan plan, Context context, State state) {
-        RowSetting setting = new RowSetting(rows.masked(state), specification.unknown(), false, false);
+        // A verdict depends on the answer, not only a warning, so no table may be taken to end with its seen rows.
+        boolean passed = false;
+        boolean wholeTables = false;
+        RowSetting setting = new RowSetting(rows.masked(state), specification.unknown(), passed, wholeTables);
         RowDoubt doubt = truth.of(new Item(plan.disjunct().body(), context), false, setting).doubt();
         return doubt == null ? aboutUnloggedVariables() : text(doubt) + REMEDY;
     }
@@ -194,6 +197,7 @@ public final class RowDoubts {
             }
             if (!all.equals(Kleene.FALSE)) {
                 Kleene checks = checks(instance);
+                // A check that is false in an incomplete next state may hold in another, so it does not rule the step out.
                 any = any.or(all.and(setting.to().isComplete() ? checks : checks.doubtOr(Kleene.TRUE)));
             }
         }
@@ -212,6 +216,8 @@ public final class RowDoubts {
 
         @Override
         public void condition(Condition condition, Context context) {
+            // This condition was false with the placeholders. If an unseen row decides it, the step may be possible after
+            // all. A step that has passed needs no such further way.
             any = any.or(setting.passed() ? Kleene.FALSE : onPath(condition, context).doubtOr(Kleene.FALSE));
         }
 
