@@ -26,6 +26,9 @@ ProgressOfBoth == \A l \in Candidate : ProgressOf(l)
 OneBallotSucceeds ==
   WF_vars(Next /\ OneSlot') => <>(\A p \in Node : applied[p] >= 1)
 
+\* The same assumption as a specification, for LogsGrow.
+GoesOnSpec == Spec /\ WF_vars(Next /\ OneSlot')
+
 NeverLeftAlone == ~ (LeftAlone(p1) /\ Fairness(p1) /\ <>[](next[p1] > 1))
 
 \* Fairness, but for the arrival of the votes.

@@ -82,7 +82,7 @@ class NewCommandTest {
         String audited = CommandRun.of(List.of("audit", "my-lock", "--schedules", 20, "--steps", 100,
                 "--classpath", folder.resolve("classes"), "--specs", project.resolve("specs"),
                 "--counterexamples", folder.resolve("failures"))).ending(0);
-        assertThat(audited).contains("guided search", "Not run: progress under faults");
+        assertThat(audited).contains("guided search", "ok: done() in");
     }
 
     @Test

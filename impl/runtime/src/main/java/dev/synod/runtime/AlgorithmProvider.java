@@ -196,6 +196,14 @@ public interface AlgorithmProvider<S extends Record, M> {
         return List.of("random");
     }
 
+    /**
+     * Returns the policies that by design need not make progress; the audit requires it of all others. If this is not stated, one
+     * policy must make progress, and the audit warns of those that make none.
+     */
+    default Optional<Set<String>> livelocking() {
+        return Optional.empty();
+    }
+
     /** Returns a new policy with a given name, which is one of {@link #policies()}, for the node of a given machine. */
     default Policy<S> policy(String name, Machine<S, M> machine, Options options) {
         return new RandomPolicy<>(machine);

@@ -4,7 +4,7 @@ package dev.synod.runtime;
  * Chooses among the actions that a machine has enabled: when to send again, whom to ask, when to give up.
  *
  * <p>One policy drives one node. It may hold what it likes, all of it gone in a crash: the node restarts with a new
- * policy. A bad policy can be slow; it can never be wrong, because it only takes what the machine enables. The runtime
+ * policy. A bad policy can stop progress, but not break safety, because it only takes what the machine enables. The runtime
  * takes the receiving actions as messages arrive; all others are the policy's to take.
  *
  * @param <S> the state record of a process

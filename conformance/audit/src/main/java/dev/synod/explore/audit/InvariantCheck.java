@@ -14,10 +14,9 @@ import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import dev.synod.spec.sany.ProofReader;
-import dev.synod.tlc.ConfigFile;
+import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
-import dev.synod.tlc.expected.ExpectedViolations;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
 import java.nio.file.Path;
@@ -54,24 +53,17 @@ final class InvariantCheck {
     }
 
     /** Returns the invariants that apply to every run, each once, grouped by the module that defines them. */
-    private List<PropertyChoice> applicable(List<Model> models, Optional<MainModel> main, List<Path> proofs) {
+    private List<PropertyChoice> applicable(ModelChecks.Selection models, List<Path> proofs) {
         Optional<ResolvedSpec> spec = resolved(specification);
         if (spec.isEmpty()) {
             return List.of();
         }
         Set<String> ofModels = new LinkedHashSet<>();
-        models.stream().filter(model -> model.expectation().result() == ExpectedResult.SUCCESS)
-                .forEach(model -> ofModels.addAll(invariants(model)));
-        inapplicable.addAll(ofModels);
-        // An invariant that the correct algorithm violates in some model holds only under conditions. The names of
-        // seeded bugs begin with a small letter.
-        models.stream().filter(model -> model.expectation().result() == ExpectedResult.SAFETY_FAILURE)
-                .filter(model -> !Character.isLowerCase(model.shortName().charAt(0)))
-                .forEach(model -> ofModels.removeAll(model.expectation().violates().isPresent()
-                        ? ExpectedViolations.of(model.expectation()) : invariants(model)));
-        // One that only a model's module defines may depend on that model's bounds.
-        ofModels.removeIf(name -> spec.get().definition(name).isEmpty());
-
+        for (Model model : models.expecting(ExpectedResult.SUCCESS)) {
+            inapplicable.addAll(ModelChecks.configuration(model).names(Keyword.INVARIANT));
+            ofModels.addAll(models.unconditional(model, Keyword.INVARIANT, spec.get()));
+        }
+        Optional<MainModel> main = models.main();
         Set<String> seen = new LinkedHashSet<>(main.map(MainModel::conditional).orElse(Set.of()));
         main.map(MainModel::invariant).ifPresent(seen::add);
         List<PropertyChoice> choices = new ArrayList<>();
@@ -88,10 +80,6 @@ final class InvariantCheck {
         choices.forEach(choice -> inapplicable.removeAll(choice.invariants()));
         main.map(MainModel::invariant).ifPresent(inapplicable::remove);
         return choices.stream().filter(choice -> !choice.isEmpty()).toList();
-    }
-
-    private static List<String> invariants(Model model) {
-        return model.refusal().isPresent() ? List.of() : ConfigFile.parse(model.config().text()).invariants();
     }
 
     /** Returns whether a proof is about the specification as it is, with no other premise than its Spec. */
@@ -138,7 +126,7 @@ final class InvariantCheck {
             List<Path> proofs, Replayer replayer, ReplayChecks replays) {
         long length = Math.min(steps, models.main().flatMap(MainModel::steps).orElse(MOST_STEPS));
         List<Schedule> schedules = Sizes.forInvariants(algorithm, count, seed, length);
-        List<PropertyChoice> choices = applicable(models.models(), models.main(), proofs);
+        List<PropertyChoice> choices = applicable(models, proofs);
         for (PropertyChoice choice : choices.isEmpty() ? List.of(PropertyChoice.NONE) : choices) {
             Optional<Conformance.Failure> failure = firstFailure(algorithm, schedules, choice, replayer);
             if (failure.isPresent()) {

@@ -6,6 +6,9 @@ import dev.synod.explore.mutation.LivenessRecord;
 import dev.synod.replay.StepNames;
 import dev.synod.spec.finding.Place;
 import dev.synod.spec.finding.Severity;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckSettings;
@@ -16,6 +19,7 @@ import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.check.ResultKind;
 import dev.synod.tlc.check.TlcOptions;
+import dev.synod.tlc.expected.ExpectedViolations;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
@@ -25,8 +29,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The part of an audit that concerns the specification: its models, and what they leave unchecked. */
@@ -44,6 +51,39 @@ final class ModelChecks {
 
         List<Model> others() {
             return models.stream().filter(model -> !first().contains(model)).toList();
+        }
+
+        /** Returns the models of the correct algorithm that should pass, or fail. Seeded bugs have names in lower case. */
+        List<Model> expecting(ExpectedResult result) {
+            return models.stream().filter(model -> model.expectation().result() == result && model.refusal().isEmpty())
+                    .filter(model -> model.sibling().isEmpty() || !Character.isLowerCase(model.shortName().charAt(0)))
+                    .toList();
+        }
+
+        /**
+         * Returns those invariants or properties of a passing model that are stated for every instance. One that only the
+         * model's module defines may depend on its bounds, and one that the correct algorithm violates in another model
+         * holds only under conditions. Liveness fails without fairness, so it counts only under the same SPECIFICATION.
+         */
+        List<String> unconditional(Model model, Keyword kind, ResolvedSpec spec) {
+            Configuration own = configuration(model);
+            Set<String> conditional = new HashSet<>(main.map(MainModel::conditional).orElse(Set.of()));
+            Stream<Model> unlive = expecting(ExpectedResult.LIVENESS_FAILURE).stream().filter(other ->
+                    configuration(other).names(Keyword.SPECIFICATION).equals(own.names(Keyword.SPECIFICATION)));
+            Stream.concat(expecting(ExpectedResult.SAFETY_FAILURE).stream(), unlive).forEach(failing ->
+                    conditional.addAll(failing.expectation().violates().isPresent()
+                            ? ExpectedViolations.of(failing.expectation()) : configuration(failing).names(kind)));
+            main.map(MainModel::invariant).ifPresent(conditional::remove);
+            return own.names(kind).stream().filter(name -> spec.definition(name).isPresent() && !conditional.contains(name)).toList();
+        }
+    }
+
+    /** Returns a model's configuration, or an empty one if only TLC can read it. */
+    static Configuration configuration(Model model) {
+        try {
+            return Configuration.parse(model.config().place(), model.config().text());
+        } catch (UnusableInputException e) {
+            return Configuration.parse(model.config().place(), "");
         }
     }
 

@@ -17,7 +17,9 @@ enum Omission {
     PROGRESS("progress", "synod audit NAME"),
     PROOFS("safety proofs", "synod audit NAME"),
     UNSUPPORTED_STEPS("the comparison of steps", "not supported; the table says why"),
+    UNSTATED_PROGRESS("progress", "it needs mostDown() and done() in the provider, or P ~> Q in a model"),
     UNDECLARED_PROGRESS("progress under faults", "it needs mostDown() in the provider, and no rounds"),
+    STUCK_POLICIES("progress under every policy", "it needs livelocking() in the provider"),
     EXPLORATION("exploration", "synod audit NAME --explore"),
     FAILING_MODELS("models that must fail", "synod check NAME --deep"),
     DEEP_MODELS("deep models", "synod check NAME --deep");

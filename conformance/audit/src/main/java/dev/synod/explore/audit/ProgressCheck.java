@@ -1,137 +1,232 @@
 package dev.synod.explore.audit;
 
+import dev.synod.explore.Schedule;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Ensemble;
-import dev.synod.runtime.MachineAction;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.simulation.SimulationResult;
-import dev.synod.runtime.simulation.SimulationResult.Ending;
 import dev.synod.runtime.system.Chance;
 import dev.synod.runtime.values.NodeId;
+import dev.synod.tlc.Words;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Path;
+import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Checks that an algorithm makes progress once faults end, while as many nodes are down as it tolerates.
+ * Checks that an algorithm makes progress once faults end, under each policy and setting, while nodes stop at any step.
  *
- * <p>Progress is what it makes without faults. If such a run reaches {@link AlgorithmProvider#done}, so must this one. Otherwise the
- * algorithm is a service, and must go on taking the required actions of its own that it takes without faults under every policy.
- * Since policies may livelock by design, it is enough that one of them succeeds.
+ * <p>Progress is stated, and never inferred from the code: it is {@link AlgorithmProvider#done} if the provider
+ * promises that with {@link AlgorithmProvider#mostDown}, and otherwise the {@link LeadsTo} properties of the models.
  */
 @NullMarked
 final class ProgressCheck {
-
+    private static final String WHAT = "progress";
     private static final List<Integer> SIZES = List.of(3, 5, 8);
     private static final long FAULTS_END = 500;
-    private static final long CALM_STEPS = 1_500;
+    /** Validated runs cost more, so they have fewer nodes and an earlier end of the faults. */
+    private static final int MOST_VALIDATED_NODES = 5;
+    private static final int VALIDATED_FAULTS_END = 200;
     /** A run gets this many steps for each pair of nodes. */
     private static final long STEPS = 400;
+    /** The steps that all simulated runs, or all validated ones, share; and the factor for a thorough audit. */
+    private static final long SIMULATED_STEPS = 100_000;
+    private static final long VALIDATED_STEPS = 10_000;
+    private static final int THOROUGH = 6;
+    /** Starting a run costs about as much as so many steps. */
+    private static final int RUN_COST = 40;
+    private static final FaultPlan DELAYS = FaultPlan.parse("delay=1..10");
+    private static final List<FaultPlan> FAULTS = List.of(FaultPlan.ALL, DELAYS,
+            FaultPlan.parse("loss=0.4,delay=1..10"), FaultPlan.parse("crash=0.01,downtime=1..30,delay=1..10"));
 
-    /**
-     * The outcome.
-     *
-     * @param runs     how many runs made progress
-     * @param mostDown the most nodes that were down in one
-     * @param stuck    the first run that made none
-     */
-    record Result(int runs, int mostDown, Optional<Stuck> stuck) {
+    /** A run, with the time at which its faults end and the step after which each of some nodes stops for good. */
+    record Run(Schedule schedule, long faultsEnd, Map<NodeId, Long> stops) {
+        Simulation<?, ?> of(AlgorithmProvider<?, ?> algorithm) {
+            return schedule.of(algorithm).faultsEndAt(faultsEnd).downAfter(stops);
+        }
     }
 
-    /** A run without progress under the first policy, and what is missing. */
-    record Stuck(Simulation<?, ?> run, String story) {
+    /** How many steps a run has taken, and what it has failed to reach. */
+    record Outcome(long steps, Optional<String> missing) {
     }
 
-    private ProgressCheck() {
+    /** Nodes with one setting, and how many of them may stop; empty if nothing is promised under faults. */
+    private record Instance(Ensemble<?, ?> ensemble, Map<String, String> setting, OptionalInt mostDown, boolean byGoal) {
     }
 
-    /** Simulates some runs of each size; none if the algorithm promises no progress. */
-    static Result of(AlgorithmProvider<?, ?> algorithm, int perSize, long seed) {
-        int runs = 0;
-        int mostDown = 0;
+    private record Stuck(Simulation<?, ?> run, String story) {
+    }
+
+    private final AlgorithmProvider<?, ?> algorithm;
+    private final LeadsTo properties;
+    /** The first run without progress of each policy that has one. */
+    private final Map<String, Stuck> stuck = new LinkedHashMap<>();
+    private int runs;
+    private int mostDown;
+
+    ProgressCheck(AlgorithmProvider<?, ?> algorithm, LeadsTo properties) {
+        this.algorithm = algorithm;
+        this.properties = properties;
+    }
+
+    /** Takes, among others, the folder for the trace of a run without progress. */
+    void run(long seed, boolean thorough, Path failures, Findings findings) {
+        Set<String> excused = algorithm.livelocking().orElse(Set.of());
+        if (!algorithm.policies().containsAll(excused)) {
+            findings.add(new Finding(WHAT, "FAILED: livelocking() names an unknown policy", Grade.WRONG));
+            findings.explain(algorithm.name() + ": livelocking() has " + excused + ", expected some of "
+                    + algorithm.policies() + ". Correct the name");
+            return;
+        }
+        List<String> policies = algorithm.policies().stream().filter(policy -> !excused.contains(policy)).toList();
+        int mayBeStuck = algorithm.livelocking().isPresent() ? 0 : policies.size() - 1;
+        List<Instance> instances = instances();
+        for (Instance instance : instances) {
+            long all = (instance.byGoal() ? SIMULATED_STEPS : VALIDATED_STEPS) * (thorough ? THOROUGH : 1);
+            for (String policy : policies) {
+                if (stuck.size() <= mayBeStuck) {
+                    sample(instance, policy, seed, all / instances.size() / policies.size());
+                }
+            }
+        }
+        boolean fails = !stuck.isEmpty() && stuck.size() > mayBeStuck;
+        stuck.forEach((policy, first) -> {
+            ByteArrayOutputStream trace = new ByteArrayOutputStream();
+            first.run().note("failure", "No progress: " + first.story()).record(trace);
+            Path file = failures.resolve(algorithm.name() + "-" + policy + "-no-progress.ndjson");
+            Findings.write(file, trace.toByteArray());
+            String line = algorithm.name() + ": no progress: " + first.story() + "; see synod step " + Words.shell(file);
+            if (fails) {
+                findings.explain(line);
+            } else {
+                findings.omit(Omission.STUCK_POLICIES);
+                findings.explainLast("note: " + line + ". If that is by design, name the policy in livelocking()");
+            }
+        });
+        if (fails) {
+            findings.add(new Finding(WHAT, "FAILED: none after the faults have ended", Grade.WRONG));
+        } else {
+            passed(instances, policies.stream().filter(policy -> !stuck.containsKey(policy)).toList(), findings);
+        }
+    }
+
+    private void passed(List<Instance> instances, List<String> policies, Findings findings) {
+        List<String> goals = new ArrayList<>(properties.served());
+        if (runs > 0 && instances.stream().anyMatch(Instance::byGoal)) {
+            goals.add(0, "done()");
+        }
+        if (goals.isEmpty()) {
+            findings.omit(Omission.UNSTATED_PROGRESS, "no goal is promised, and no P ~> Q was pending in a run");
+            return;
+        }
+        String down = mostDown == 0 ? "" : ", with up to " + Words.of(mostDown, "node") + " down";
+        findings.add(new Finding(WHAT, "ok: " + String.join(", ", goals) + " in " + Words.of(runs, "run") + " under "
+                + String.join(", ", policies) + down, Grade.GOOD));
+        boolean promised = instances.stream().anyMatch(instance -> instance.mostDown().isPresent());
+        if (!promised && (!algorithm.network().isReliable() || instances.get(0).ensemble().crashes())) {
+            findings.omit(Omission.UNDECLARED_PROGRESS);
+        }
+    }
+
+    private List<Instance> instances() {
+        List<Instance> instances = new ArrayList<>();
+        boolean hasGoal = hasGoal(algorithm);
         for (int nodes : SIZES) {
-            Ensemble<?, ?> ensemble = Sizes.ensemble(algorithm, nodes, Map.of()).orElse(null);
-            OptionalInt tolerated = ensemble == null || ensemble.network().inRounds() ? OptionalInt.empty()
-                    : algorithm.mostDown(ensemble.nodes(), ensemble.options());
-            if (ensemble == null || tolerated.isEmpty()) {
-                continue;
-            }
-            Simulation<?, ?> calm = Simulation.of(algorithm).nodes(nodes).seed(seed).untilDone().steps(CALM_STEPS);
-            Optional<Set<String>> recurring = recurring(ensemble, calm);
-            for (int i = 0; i < perSize; i++, runs++) {
-                Set<NodeId> down = down(ensemble, tolerated.getAsInt(), i == 0 ? Optional.empty() : Optional.of(new Chance(seed + i)));
-                Simulation<?, ?> run = Simulation.of(algorithm).nodes(nodes).seed(seed + i).untilDone().steps(STEPS * nodes * nodes)
-                        .faults(FaultPlan.ALL.possible(ensemble)).faultsEndAt(FAULTS_END).down(down);
-                if (algorithm.policies().stream().allMatch(policy -> missing(run.policy(policy), recurring).isPresent())) {
-                    String missing = missing(run.policy(algorithm.policies().get(0)), recurring).orElseThrow();
-                    return new Result(runs, mostDown, Optional.of(new Stuck(run, "with " + nodes + " nodes of which " + down
-                            + " are down, and no other fault from tick " + FAULTS_END + " on (seed " + (seed + i) + "), " + missing)));
-                }
-                mostDown = Math.max(mostDown, down.size());
+            List<Map<String, String>> settings = Sizes.ensemble(algorithm, nodes, Map.of()).isEmpty() ? List.of()
+                    : Stream.concat(Stream.of(Map.<String, String>of()), algorithm.settings(algorithm.nodes(nodes)).stream()).toList();
+            for (Map<String, String> setting : settings) {
+                Sizes.ensemble(algorithm, nodes, setting).ifPresent(ensemble -> {
+                    OptionalInt tolerated = ensemble.network().inRounds() ? OptionalInt.empty()
+                            : algorithm.mostDown(ensemble.nodes(), ensemble.options());
+                    instances.add(new Instance(ensemble, setting, tolerated, hasGoal && tolerated.isPresent()));
+                });
             }
         }
-        return new Result(runs, mostDown, Optional.empty());
+        // Without any promise only the defaults are run, since a setting may leave the conditions of a property.
+        boolean promised = instances.stream().anyMatch(instance -> instance.mostDown().isPresent());
+        instances.removeIf(instance -> promised ? instance.mostDown().isEmpty() : !instance.setting().isEmpty());
+        instances.removeIf(instance -> !instance.byGoal()
+                && (instance.ensemble().nodes().size() > MOST_VALIDATED_NODES || properties.isEmpty()));
+        return instances;
     }
 
-    /** Returns the first nodes, among which the first leader usually is, or random ones. */
-    private static Set<NodeId> down(Ensemble<?, ?> ensemble, int count, Optional<Chance> chance) {
-        List<NodeId> left = new ArrayList<>(ensemble.possibleTraitors().isEmpty() ? ensemble.nodes()
-                : ensemble.possibleTraitors().stream().map(ensemble.nodes()::get).toList());
-        Set<NodeId> down = new TreeSet<>();
-        while (down.size() < count && !left.isEmpty()) {
-            down.add(left.remove(chance.isEmpty() ? 0 : chance.get().below(left.size())));
-        }
-        return down;
-    }
-
-    /** Returns the actions that must recur; empty if the algorithm must be done instead. */
-    private static Optional<Set<String>> recurring(Ensemble<?, ?> ensemble, Simulation<?, ?> calm) {
-        Set<String> required = new TreeSet<>(ensemble.actions().stream().filter(action -> !action.receives()).map(MachineAction::name)
-                .filter(action -> !ensemble.optional().contains(action)).toList());
-        for (String policy : ensemble.algorithm().policies()) {
-            Set<String> late = new HashSet<>();
-            Ending ending = calm.policy(policy).run(event -> {
-                if (event.n() > CALM_STEPS / 2) {
-                    late.add(event.action());
-                }
-            }).ending();
-            if (ending == Ending.DONE) {
-                return Optional.empty();
-            }
-            required.retainAll(late);
-        }
-        return required.isEmpty() ? Optional.empty() : Optional.of(required);
-    }
-
-    /** Ends a run that has made enough progress. */
-    private static final class EnoughException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        EnoughException() {
-            super(null, null, false, false);
-        }
-    }
-
-    private static Optional<String> missing(Simulation<?, ?> run, Optional<Set<String>> recurring) {
-        Set<String> missing = new TreeSet<>(recurring.orElse(Set.of()));
+    /** Returns whether {@code done} reads the states. Unlike reflection, this sees through providers that delegate. */
+    private static <S extends Record> boolean hasGoal(AlgorithmProvider<S, ?> algorithm) {
         try {
-            // What is taken soon after the faults may only finish what was begun before.
-            SimulationResult<?> result = run.run(event -> {
-                if (event.time() >= 2 * FAULTS_END && missing.remove(event.action()) && missing.isEmpty()) {
-                    throw new EnoughException();
+            algorithm.done(new AbstractList<>() {
+                @Override
+                public S get(int index) {
+                    throw new UnsupportedOperationException();
+                }
+
+                @Override
+                public int size() {
+                    throw new UnsupportedOperationException();
                 }
             });
-            return result.ending() == Ending.DONE ? Optional.empty() : Optional.of((missing.isEmpty() ? "it is not done"
-                    : "no node takes " + String.join(", ", missing) + " any more") + " after " + result.events() + " steps");
-        } catch (EnoughException e) {
-            return Optional.empty();
+            return false;
+        } catch (UnsupportedOperationException e) {
+            return true;
         }
+    }
+
+    /** Runs each seed without stops, and again with stops within the steps that it took, until the steps are spent. */
+    private void sample(Instance instance, String policy, long seed, long steps) {
+        int nodes = instance.ensemble().nodes().size();
+        for (long spent = 0, i = 0; spent < steps && !stuck.containsKey(policy); i++) {
+            FaultPlan faults = instance.mostDown().isEmpty() ? DELAYS : FAULTS.get(runs / 2 % FAULTS.size());
+            Schedule schedule = new Schedule(nodes, faults.possible(instance.ensemble()), policy, seed + runs,
+                    STEPS * nodes * nodes, instance.setting());
+            long faultsEnd = instance.byGoal() ? FAULTS_END : new Chance(schedule.seed()).between(1, VALIDATED_FAULTS_END);
+            long length = attempt(instance, new Run(schedule, faultsEnd, Map.of()));
+            spent += length + RUN_COST;
+            if (instance.mostDown().orElse(0) > 0 && !stuck.containsKey(policy)) {
+                spent += attempt(instance, new Run(schedule, faultsEnd, stops(instance, i == 0, length, schedule.seed())));
+            }
+        }
+    }
+
+    /** Draws the nodes that stop. The first time they are the first ones, among which the first leader usually is. */
+    private static Map<NodeId, Long> stops(Instance instance, boolean first, long length, long seed) {
+        Ensemble<?, ?> ensemble = instance.ensemble();
+        List<NodeId> left = new ArrayList<>(ensemble.possibleTraitors().isEmpty() ? ensemble.nodes()
+                : ensemble.possibleTraitors().stream().map(ensemble.nodes()::get).toList());
+        Chance chance = new Chance(seed).split("down");
+        Map<NodeId, Long> stops = new TreeMap<>();
+        while (stops.size() < instance.mostDown().orElse(0) && !left.isEmpty()) {
+            stops.put(left.remove(first ? 0 : chance.below(left.size())), (long) chance.below((int) length + 1));
+        }
+        return stops;
+    }
+
+    private long attempt(Instance instance, Run run) {
+        Simulation<?, ?> simulation = instance.byGoal() ? run.of(algorithm).untilDone() : run.of(algorithm);
+        Outcome outcome = instance.byGoal() ? reach(simulation) : properties.check(algorithm, run);
+        runs++;
+        mostDown = Math.max(mostDown, run.stops().size());
+        outcome.missing().ifPresent(missing -> {
+            StringBuilder story = new StringBuilder(missing + " after " + outcome.steps() + " steps of the run with ")
+                    .append(run.schedule().arguments()).append(", though the faults end at tick ").append(run.faultsEnd());
+            run.stops().forEach((node, step) -> story.append("; ").append(node).append(" stops after step ").append(step));
+            simulation.steps(Math.max(outcome.steps(), run.schedule().steps()));
+            stuck.put(run.schedule().policy(), new Stuck(simulation, story.toString()));
+        });
+        return outcome.steps();
+    }
+
+    private static Outcome reach(Simulation<?, ?> simulation) {
+        SimulationResult<?> result = simulation.run();
+        boolean done = result.ending() == SimulationResult.Ending.DONE;
+        return new Outcome(result.events(), done ? Optional.empty() : Optional.of("done() is false"));
     }
 }

@@ -6,7 +6,6 @@ import dev.synod.explore.steps.Conjuncts;
 import dev.synod.explore.steps.StepCheck;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.tlc.Words;
-import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** The part of an audit that asks whether the code can do what the specification allows: enabled steps, and progress. */
+/** The part of an audit that asks whether the code can take the steps that the specification allows. */
 @NullMarked
 final class StepChecks {
     /** The compared runs are drawn from at least so many schedules, so that they include large and long ones. */
@@ -117,22 +116,5 @@ final class StepChecks {
         conjuncts.explained().forEach(conjunct -> findings.add(new Finding("conjunct", "explained: " + conjunct, Grade.GOOD)));
         conjuncts.open().forEach(conjunct -> findings.add(new Finding("conjunct", "NEITHER REACHED NOR EXPLAINED: " + conjunct,
                 Grade.NOT_RUN)));
-    }
-
-    static void progress(AlgorithmProvider<?, ?> algorithm, long seed, boolean explored, Path failures, Findings findings) {
-        ProgressCheck.Result result = ProgressCheck.of(algorithm, explored ? MANY_COMPARED / 2 : FEW_COMPARED, seed);
-        if (result.stuck().isPresent()) {
-            ByteArrayOutputStream trace = new ByteArrayOutputStream();
-            result.stuck().get().run().note("failure", "No progress: " + result.stuck().get().story()).record(trace);
-            Path file = failures.resolve(algorithm.name() + "-no-progress.ndjson");
-            Findings.write(file, trace.toByteArray());
-            findings.add(new Finding("progress", "FAILED: none after the faults have ended", Grade.WRONG));
-            findings.explain(algorithm.name() + ": " + result.stuck().get().story() + "; see synod step " + Words.shell(file));
-        } else if (result.runs() > 0) {
-            findings.add(new Finding("progress", "ok: in " + Words.of(result.runs(), "run") + " after the faults have ended, with up to "
-                    + Words.of(result.mostDown(), "node") + " down", Grade.GOOD));
-        } else {
-            findings.omit(Omission.UNDECLARED_PROGRESS);
-        }
     }
 }

@@ -84,7 +84,8 @@ class AuditTest {
                         + "1 policy",
                 "other invariants: ok: 0 hold in 3 runs of 2, 3, 4 nodes",
                 "enabled steps: ok: the same along 0 recorded traces and 46 runs",
-                "adversarial schedules: ok: 602 runs of 2, 3, 4, 5, 6 nodes", "varied inputs: ok", "safety proof: none",
+                "adversarial schedules: ok: 602 runs of 2, 3, 4, 5, 6 nodes", "varied inputs: ok",
+                "progress: not run: no goal is promised, and no P ~> Q was pending in a run", "safety proof: none",
                 "guided search: ok: the same steps on walks from rare states",
                 "conjuncts of guards: 1 of 1 alone disabled a step",
                 "searches from deep states: 1 of 1 actions, each from a state of 3 nodes in which it is enabled; one node moves, as far"
@@ -94,7 +95,7 @@ class AuditTest {
                 "explorer: ok: equal, not pinned", "what it covered: 3 nodes", "explored actions: 2 of 2");
         assertThat(report.standing()).isEqualTo(Standing.GOOD);
         assertThat(Audit.table(report)).last().asString()
-                .endsWith("all checks that ran passed; not run: 1; absent: recorded traces, safety proof, mutants");
+                .endsWith("all checks that ran passed; not run: 2; absent: recorded traces, safety proof, mutants");
         assertThat(Audit.table(report)).filteredOn(line -> !line.startsWith("tally: ")).hasSizeGreaterThan(7)
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(73));
         assertThat(verdicts(audit(deep, false, null))).contains("explorer: none");
@@ -133,7 +134,7 @@ class AuditTest {
         assertThat(moved.standing()).isEqualTo(Standing.WRONG);
         assertThat(moved.stories()).anyMatch(l -> l.contains("pins 126"));
         assertThat(verdicts(notRun)).contains("explorer: not run; using the pinned count");
-        assertThat(Audit.table(notRun)).last().asString().contains("not run: 3");
+        assertThat(Audit.table(notRun)).last().asString().contains("not run: 4");
     }
 
     @Tag("sweep")

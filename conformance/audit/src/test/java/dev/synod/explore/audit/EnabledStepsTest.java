@@ -41,7 +41,7 @@ class EnabledStepsTest {
 
     @ParameterizedTest
     @MethodSource("algorithms")
-    void theMachinesEnableTheStepsOfTheSpecificationAndMakeProgress(String name, @TempDir Path failures) {
+    void theMachinesEnableTheStepsOfTheSpecification(String name) {
         AlgorithmProvider<?, ?> algorithm = Algorithms.named(name);
         SpecFolders folders = new SpecFolders(List.of(SPECS));
         Path module = folders.module(algorithm.spec());
@@ -50,10 +50,30 @@ class EnabledStepsTest {
         List<Schedule> runs = StepChecks.compared(algorithm, 1_000, 1, 500, false);
         StepChecks.enabledSteps(StepChecks.along(algorithm, module, List.of(), recorded(folders, module), runs, false),
                 runs.size(), findings);
-        StepChecks.progress(algorithm, 1, false, failures, findings);
 
         assertThat(findings.explanations()).isEmpty();
         assertThat(findings.all()).allMatch(finding -> finding.grade() == Grade.GOOD);
         assertThat(findings.all().get(0).states()).isPositive();
+    }
+
+    /** Runs the audit's check of progress alone, on the bundled specification of an algorithm or of its mutant. */
+    static Findings progress(AlgorithmProvider<?, ?> algorithm, long seed, boolean thorough, Path failures) {
+        SpecFolders folders = new SpecFolders(List.of(SPECS));
+        Path module = folders.module(algorithm.spec());
+        Findings findings = new Findings();
+        try (Replayer replayer = Replayer.of(folders)) {
+            LeadsTo properties = new LeadsTo(module, List.of(), ModelChecks.found(module.getParent(), findings), replayer);
+            new ProgressCheck(algorithm, properties).run(seed, thorough, failures, findings);
+        }
+        return findings;
+    }
+
+    @ParameterizedTest
+    @MethodSource("algorithms")
+    void theMachinesMakeProgress(String name, @TempDir Path failures) {
+        Findings findings = progress(Algorithms.named(name), 1, false, failures);
+
+        assertThat(findings.explanations()).isEmpty();
+        assertThat(findings.all()).singleElement().extracting(Finding::grade).isIn(Grade.GOOD, Grade.NOT_RUN);
     }
 }

@@ -69,7 +69,12 @@ final class MutantChecks implements Closeable {
         checks.add(new Check("guided search", subject -> subject.steps().guided(StepChecks.GUIDED_STEPS, 1)));
         checks.add(new Check("deep states", subject -> subject.steps().deep(StepChecks.DEEP_STATES, 1)));
         checks.add(new Check("large numbers", subject -> subject.steps().large(1)));
-        checks.add(new Check("progress", subject -> ProgressCheck.of(subject.algorithm(), 1, 1).stuck().isEmpty()));
+        LeadsTo properties = new LeadsTo(module, List.of(), ModelChecks.found(module.getParent(), new Findings()), replayer);
+        checks.add(new Check("progress", subject -> {
+            Findings findings = new Findings();
+            new ProgressCheck(subject.algorithm(), properties).run(1, false, Path.of("target/failures"), findings);
+            return findings.explanations().isEmpty();
+        }));
         original = subject(MutantLoader.load(algorithm, null));
     }
 

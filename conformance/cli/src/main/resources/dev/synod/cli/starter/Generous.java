@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * Uses the lock for a while, then gives it to anyone, and tells the heir now and then.
  *
- * <p>A policy chooses among the actions that the machine has enabled. It can be slow; it cannot be wrong.
+ * <p>A policy chooses among the actions that the machine has enabled. It can stop progress, but not break safety.
  */
 final class Generous implements Policy<Node> {
 

@@ -9,6 +9,9 @@ import dev.synod.runtime.values.NodeId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 
 /** Registers the algorithm with Synod; {@code META-INF/services} names it. */
 public class @Module@Provider implements AlgorithmProvider<Node, Message> {
@@ -38,9 +41,21 @@ public class @Module@Provider implements AlgorithmProvider<Node, Message> {
         return List.of("generous");
     }
 
+    /** Returns the policies that need not make progress: none. */
+    @Override
+    public Optional<Set<String>> livelocking() {
+        return Optional.of(Set.of());
+    }
+
     @Override
     public Policy<Node> policy(String name, Machine<Node, Message> machine, Options options) {
         return new Generous(machine.nodes());
+    }
+
+    /** Promises {@link #done} once losses and crashes have ended, if no node stays down: the lock may go to any. */
+    @Override
+    public OptionalInt mostDown(List<NodeId> nodes, Options options) {
+        return OptionalInt.of(0);
     }
 
     /** Returns whether everyone has taken part in a hand-over. */

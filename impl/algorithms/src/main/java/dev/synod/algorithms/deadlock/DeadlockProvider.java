@@ -14,6 +14,7 @@ import dev.synod.runtime.values.NodeId;
 import dev.synod.runtime.values.Sets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apiguardian.api.API;
 
@@ -100,6 +101,11 @@ public abstract class DeadlockProvider<S extends Record & Waiter<S>, M> implemen
     @Override
     public List<String> policies() {
         return List.of("random", "rash", "calm", "ordered");
+    }
+
+    @Override
+    public Optional<Set<String>> livelocking() {
+        return Optional.of(Set.of());
     }
 
     @Override

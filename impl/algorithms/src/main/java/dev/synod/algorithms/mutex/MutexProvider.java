@@ -19,6 +19,7 @@ import dev.synod.runtime.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Stream;
@@ -142,6 +143,11 @@ public abstract class MutexProvider<S extends Record, M> implements AlgorithmPro
     @Override
     public final List<String> policies() {
         return List.of("random", "busy", "quiet", "bursty");
+    }
+
+    @Override
+    public Optional<Set<String>> livelocking() {
+        return Optional.of(Set.of());
     }
 
     @Override

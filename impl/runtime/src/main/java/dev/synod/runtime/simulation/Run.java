@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
-import java.util.Set;
 
 /** One run of a {@link Simulation}: a queue of what happens when, and the nodes it happens to. */
 final class Run<S extends Record, M> {
@@ -86,7 +85,8 @@ final class Run<S extends Record, M> {
     private final Map<Letter, Deque<VectorClock>> carried = new HashMap<>();
     private long now;
     private long faultsEnd;
-    private Set<NodeId> down;
+    /** The nodes that are to stop for good, each with the number of the run's steps before that. */
+    private Map<NodeId, Long> down;
     private long planned;
     /** The number of planned events that could lead to a step. */
     private int lively;
@@ -146,10 +146,10 @@ final class Run<S extends Record, M> {
         ensemble.actions().forEach(action -> taken.put(action.name(), new long[1]));
     }
 
-    SimulationResult<S> run(long end, Set<NodeId> absent) {
+    SimulationResult<S> run(long end, Map<NodeId, Long> absent) {
         faultsEnd = end;
         down = absent;
-        nodes.forEach(node -> node.stopped = down.contains(node.machine.self()));
+        stopThoseDue();
         try {
             planCut();
             for (Node node : nodes) {
@@ -183,6 +183,14 @@ final class Run<S extends Record, M> {
                 Optional.ofNullable(failure));
     }
 
+    private void stopThoseDue() {
+        down.forEach((id, steps) -> {
+            if (steps == events) {
+                nodes.stream().filter(node -> node.machine.self().equals(id)).forEach(Node::stop);
+            }
+        });
+    }
+
     private Ending ending() {
         if (failure != null) {
             return Ending.FAILED;
@@ -195,7 +203,7 @@ final class Run<S extends Record, M> {
     }
 
     private boolean done() {
-        return ensemble.algorithm().done(nodes.stream().filter(node -> !node.traitor && !down.contains(node.machine.self()))
+        return ensemble.algorithm().done(nodes.stream().filter(node -> !node.traitor && !down.containsKey(node.machine.self()))
                 .map(node -> node.state).toList());
     }
 
@@ -334,7 +342,8 @@ final class Run<S extends Record, M> {
         if (events >= steps || untilDone && done()) {
             over = true;
         }
-        if (node.doomed && !node.hasBetrayed() && !transition.action().isEnvironment() && !over) {
+        stopThoseDue();
+        if (node.doomed && !node.stopped && !node.hasBetrayed() && !transition.action().isEnvironment() && !over) {
             node.crash();
         }
     }

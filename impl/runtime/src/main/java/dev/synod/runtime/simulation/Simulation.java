@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Runs the machines of an algorithm in one thread, in simulated time, under seeded faults.
@@ -48,7 +49,7 @@ public final class Simulation<S extends Record, M> {
     private long steps = 1000;
     private boolean untilDone;
     private long faultsEnd = Long.MAX_VALUE;
-    private Set<NodeId> down = Set.of();
+    private Map<NodeId, Long> down = Map.of();
     private Map<String, Value> constants = Map.of();
     private final Map<String, String> notes = new LinkedHashMap<>();
 
@@ -94,7 +95,13 @@ public final class Simulation<S extends Record, M> {
 
     /** Keeps some nodes down from the start; {@link #untilDone} does not wait for them. No effect in synchronous rounds. */
     public Simulation<S, M> down(Set<NodeId> those) {
-        down = Sets.copyOf(those);
+        down = those.stream().collect(Collectors.toMap(node -> node, node -> 0L));
+        return note("down", Sets.copyOf(those).toString());
+    }
+
+    /** Does the same from later on: each of the nodes stops for good when the run has taken its number of steps. */
+    public Simulation<S, M> downAfter(Map<NodeId, Long> stepsBefore) {
+        down = new TreeMap<>(stepsBefore);
         return note("down", down.toString());
     }
 

@@ -89,16 +89,22 @@ public final class PbftProvider implements AlgorithmProvider<Record, Message> {
         return Set.of("Ask", "AskAgain", "ChangeView", "Retransmit");
     }
 
-    /** Returns how many replicas a quorum can do without. */
+    /** Returns how many replicas a quorum can do without. A view change needs more than 3F replicas to complete. */
     @Override
     public OptionalInt mostDown(List<NodeId> nodes, Options options) {
         Group group = group(nodes, options);
-        return OptionalInt.of(group.replicas().size() - group.quorum());
+        int replicas = group.replicas().size();
+        return replicas > 3 * group.mostTraitors() ? OptionalInt.of(replicas - group.quorum()) : OptionalInt.empty();
     }
 
     @Override
     public List<String> policies() {
         return List.of("patient", "hasty");
+    }
+
+    @Override
+    public Optional<Set<String>> livelocking() {
+        return Optional.of(Set.of());
     }
 
     @Override

@@ -97,15 +97,21 @@ public class MultiPaxosProvider implements AlgorithmProvider<Replica, Message> {
         return options.integer("commands", 0, Integer.MAX_VALUE);
     }
 
-    /** Returns the size of the largest minority. */
+    /** Returns the size of the largest minority, if the clients never run out of commands: then every log grows. */
     @Override
     public OptionalInt mostDown(List<NodeId> nodes, Options options) {
-        return OptionalInt.of((nodes.size() - 1) / 2);
+        return commands(options) > 0 || clients(options).isEmpty() ? OptionalInt.empty() : OptionalInt.of((nodes.size() - 1) / 2);
     }
 
     @Override
     public List<String> policies() {
         return List.of("restless", "stable");
+    }
+
+    /** Returns the policy under which a node loses its storage, and cannot rejoin while another is down. */
+    @Override
+    public Optional<Set<String>> livelocking() {
+        return Optional.of(Set.of("restless"));
     }
 
     @Override

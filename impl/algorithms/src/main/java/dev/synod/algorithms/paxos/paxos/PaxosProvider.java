@@ -70,15 +70,23 @@ public class PaxosProvider implements AlgorithmProvider<Member, Message> {
         return Set.of("Prepare", "Retransmit", "Ask");
     }
 
-    /** Returns the size of the largest minority if every node has every role. */
+    /** Returns how many nodes leave a proposer, a learner and a majority of the acceptors, whichever they are. */
     @Override
     public OptionalInt mostDown(List<NodeId> nodes, Options options) {
-        return Roles.of(nodes, options).equals(Roles.all(nodes)) ? OptionalInt.of((nodes.size() - 1) / 2) : OptionalInt.empty();
+        Roles roles = Roles.of(nodes, options);
+        int spare = Math.min(roles.proposers().size(), roles.learners().size()) - 1;
+        return spare < 0 ? OptionalInt.empty() : OptionalInt.of(Math.min(spare, (roles.acceptors().size() - 1) / 2));
     }
 
     @Override
     public List<String> policies() {
         return List.of("restless", "backoff", "eager", "elected");
+    }
+
+    /** Returns the policy under which two proposers may duel for ever. */
+    @Override
+    public Optional<Set<String>> livelocking() {
+        return Optional.of(Set.of("eager"));
     }
 
     @Override

@@ -89,10 +89,14 @@ public class SynodProvider implements AlgorithmProvider<Priest, Message> {
         return options.distinct("decrees", "olive,wine");
     }
 
-    /** Returns the size of the largest minority if every priest tries ballots. */
+    /** Returns the size of the largest minority that leaves a priest who tries ballots. */
     @Override
     public OptionalInt mostDown(List<NodeId> nodes, Options options) {
-        return options.text("proposers").equals("all") ? OptionalInt.of((nodes.size() - 1) / 2) : OptionalInt.empty();
+        return OptionalInt.of(Math.min((nodes.size() - 1) / 2, proposers(nodes.size(), options) - 1));
+    }
+
+    private static int proposers(int priests, Options options) {
+        return options.text("proposers").equals("all") ? priests : options.integer("proposers", 1, priests);
     }
 
     @Override
@@ -100,10 +104,16 @@ public class SynodProvider implements AlgorithmProvider<Priest, Message> {
         return List.of("restless", "backoff", "eager", "elected");
     }
 
+    /** Returns the policy under which two priests may duel for ever. */
+    @Override
+    public Optional<Set<String>> livelocking() {
+        return Optional.of(Set.of("eager"));
+    }
+
     @Override
     public Policy<Priest> policy(String name, Machine<Priest, Message> machine, Options options) {
         int priests = machine.nodes().size();
-        int proposers = options.text("proposers").equals("all") ? priests : options.integer("proposers", 1, priests);
+        int proposers = proposers(priests, options);
         int seat = machine.nodes().indexOf(machine.self());
         boolean proposes = seat < proposers;
         return switch (name) {
