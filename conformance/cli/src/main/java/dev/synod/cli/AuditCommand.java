@@ -107,6 +107,10 @@ final class AuditCommand implements Callable<Integer> {
             machines.removeAll(specifications);
         }
         Audits audits = new Audits(audit, new ProgressLines(err::println));
+        audits.whileWaiting(line -> {
+            err.println(line);
+            err.flush();
+        });
         if (names.isEmpty() || !machines.isEmpty()) {
             for (AlgorithmProvider<?, ?> algorithm : algorithms(machines)) {
                 audits.add(algorithm, schedules, seed, steps, line -> {

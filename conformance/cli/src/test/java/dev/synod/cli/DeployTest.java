@@ -84,7 +84,7 @@ class DeployTest {
         Files.writeString(pom, Files.readString(pom).replace("${project.baseUri}.mvn/repository", "file://" + team));
 
         assertThat(run(0, "mvn", "--batch-mode", local, "--file", pom.toString(), "verify"))
-                .contains("synod-maven-plugin:" + VERSION, "Failures: 0, Errors: 0", "3 models: 3 ok");
+                .contains("synod-maven-plugin:" + VERSION, "Failures: 0, Errors: 0", "1 of 1 specification ok");
     }
 
     /** Makes a local repository that shares all downloads with the user's, except those of the group dev. */

@@ -94,7 +94,7 @@ class OutsideProjectTest {
         assertThat(build.status()).as(build.output()).isZero();
         assertThat(build.output())
                 .contains("Tests run: 9, Failures: 0, Errors: 0, Skipped: 0")
-                .contains("3 models: 3 ok");
+                .contains("1 of 1 specification ok: 4 models");
         assertThat(project.resolve("target/synod/traces")).isEmptyDirectory();
         assertThat(project.resolve("target/surefire-reports")).isDirectoryContaining("glob:**TEST-*OutsideTest.xml");
     }
@@ -126,7 +126,20 @@ class OutsideProjectTest {
         assertThat(build.output())
                 .contains("no-safety/MCNoSafety: expected success, found safety failure")
                 .contains("OneHolder is false in state 8")
-                .contains("mvn verify -Dsynod.model=no-safety/MCNoSafety -Dsynod.rerun");
+                .contains("--model no-safety/MCNoSafety --rerun");
+    }
+
+    /** No run leaves the specification, so the project's tests pass. */
+    @Test
+    void aStepThatTheMachineRefusesIsFoundByTheAudit() throws IOException, InterruptedException {
+        Path project = make("lost");
+        edit(project.resolve("src/main/java/org/example/lost/Lost.java"), ".and(m.epoch() > p.epoch())",
+                ".and(m.epoch() > p.epoch()).and(p.heir() == null)");
+
+        Build build = build(project, "verify");
+
+        assertThat(build.status()).as(build.output()).isNotZero();
+        assertThat(build.output()).contains("Failures: 0", "ReceiveTransfer", "code and specification differ");
     }
 
     /** What the project's tests are compiled against is JUnit 5's; its annotations and ours work with 6 as they are. */

@@ -286,6 +286,7 @@ public final class AuditMojo extends AbstractMojo {
                 .explored(explore).brief(shorter).oneModel(oneModel).extent(extent(reactor, shorter));
         try {
             Audits audits = new Audits(audit, new ProgressLines(progress));
+            audits.whileWaiting(getLog()::info);
             List<String> withoutMachine = audit.withoutMachine();
             List<String> selected = selected(reactor, withoutMachine);
             Algorithms.all().stream().filter(provider -> selected.contains(provider.name()))

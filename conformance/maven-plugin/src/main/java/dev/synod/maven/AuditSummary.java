@@ -4,8 +4,10 @@ import dev.synod.explore.audit.Audit;
 import dev.synod.tlc.Words;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,6 +15,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class AuditSummary {
     private static final int MOST_FAILURES = 4;
+    /** Changed counts and stale recordings mostly follow from another mistake. */
+    private static final Pattern BOOKKEEPING = Pattern.compile("pinned|out of date");
 
     private AuditSummary() {
     }
@@ -30,6 +34,7 @@ final class AuditSummary {
             List<Audit.Row> wrong = new ArrayList<>(rows(report, Audit.Standing.WRONG));
             Collections.reverse(wrong);
             Stream.concat(wrong.stream(), rows(report, Audit.Standing.UNDECIDED).stream())
+                    .sorted(Comparator.comparing(row -> BOOKKEEPING.matcher(row.verdict()).find()))
                     .limit(MOST_FAILURES)
                     .forEach(row -> text.append("  " + report.algorithm() + ", " + row.what() + ": " + row.verdict() + "\n"));
         }

@@ -58,6 +58,7 @@ public class Audit {
     /** Written while TLC or the explorer may use all cores and much memory; read while TLC checks a single model with one worker. */
     private final ReadWriteLock machine = new ReentrantReadWriteLock();
     private final Map<String, AuditTotals> totals = new ConcurrentHashMap<>();
+    private final Map<String, Findings> unfinished = new ConcurrentHashMap<>();
     private boolean explored;
     private boolean brief;
     private boolean oneModel;
@@ -85,7 +86,7 @@ public class Audit {
     public enum Extent {
         /** Models, simulated schedules, mutants and recorded traces. */
         BASIC,
-        /** Also the other invariants, the comparison of steps, adversarial schedules and progress. This is the default. */
+        /** Also other invariants, the comparison of steps, adversarial schedules, progress and the neighbours of models. This is the default. */
         WITHOUT_PROOFS,
         /** Also the safety proofs. They are unknown unless {@code synod-prove} and Z3 are on the class path. */
         FULL
@@ -236,7 +237,7 @@ public class Audit {
      */
     public Report run(AlgorithmProvider<?, ?> algorithm, int schedules, long seed, long steps, CheckListener listener,
             Consumer<String> progress) throws InterruptedException {
-        Findings findings = new Findings();
+        Findings findings = begin(algorithm.name());
         return EndlessCode.watch(() -> {
             // The explorer's model is written for TLC first, and explored last.
             try (LoadedSpecs loaded = new LoadedSpecs()) {
@@ -271,11 +272,13 @@ public class Audit {
             } else {
                 code.quickChecks(sample, models.selection(), proofs);
             }
+            findings.stopAtSymptoms();
             Duration running = Costs.threadTime().minus(before);
             glance(proofs, findings);
             // These two are slow only after an edit of the specification, and then they are likelier to fail than the rest.
             models.others(oneModel, () -> brief ? List.of()
                     : ExplorerModel.of(algorithm, specs, settings.library(), settings.work(), loaded).stream().toList());
+            neighbours(module, models, basic, findings);
             prove(algorithm.name(), proofs, progress, findings);
             Duration resumed = Costs.threadTime();
             code.guidedSearch(sample);
@@ -290,6 +293,14 @@ public class Audit {
         Report report = report(algorithm.name(), findings);
         results().recordAudit(report.algorithm(), report.json());
         return report;
+    }
+
+    private void neighbours(Path module, ModelStages models, boolean basic, Findings findings) throws InterruptedException {
+        if (basic || oneModel) {
+            findings.omit(Omission.NEIGHBOURS);
+        } else {
+            findings.check(NeighbourSearch.WHAT, () -> new NeighbourSearch(models.selection(), settings, findings).run(module, failures));
+        }
     }
 
     /** Most mistakes in safety have a small counterexample to induction, which is found sooner than the other models are checked. */
@@ -347,7 +358,7 @@ public class Audit {
      * @param name one of {@link #withoutMachine}
      */
     public Report run(String name, CheckListener listener) throws InterruptedException {
-        Findings findings = new Findings();
+        Findings findings = begin(name);
         Path folder = folders().folder(name)
                 .orElseThrow(() -> new UnusableInputException(specs.toString(), "no directory " + name + " with modules",
                         "the directory of specifications", "name it (--specs DIR)"));
@@ -363,6 +374,10 @@ public class Audit {
         List<Path> proofs = SafetyProofs.of(folder, Optional.empty(), settings.library());
         glance(proofs, findings);
         models.others(oneModel, List::of);
+        Optional<Path> module = models.specification();
+        if (module.isPresent()) {
+            neighbours(module.get(), models, extent == Extent.BASIC, findings);
+        }
         prove(name, proofs, line -> { }, findings);
         findings.check("names and properties",
                 () -> ModelChecks.passedOver(Mistakes.passedOver(ManifestReader.read(folder.resolve(ManifestReader.FILE_NAME))), findings));
@@ -392,7 +407,19 @@ public class Audit {
         return all.isEmpty() ? Optional.empty() : Optional.of("Not run: " + Omission.text(all, name));
     }
 
+    private Findings begin(String name) {
+        Findings findings = new Findings();
+        unfinished.put(name, findings);
+        return findings;
+    }
+
+    /** Returns a line for each examination that has begun and not ended. Any thread may ask. */
+    List<String> running() {
+        return unfinished.entrySet().stream().map(each -> each.getKey() + ": still checking " + each.getValue().running()).sorted().toList();
+    }
+
     private Report report(String name, Findings findings) {
+        unfinished.remove(name);
         totals.put(name, findings.totals());
         return new Report(name, findings.all().stream().map(Row::of).toList(), findings.explanations());
     }

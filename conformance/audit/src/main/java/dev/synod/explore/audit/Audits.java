@@ -2,13 +2,16 @@ package dev.synod.explore.audit;
 
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.tlc.check.CheckListener;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
@@ -19,6 +22,8 @@ public final class Audits {
     private final List<Callable<Audit.Report>> examinations = new ArrayList<>();
     private final Audit audit;
     private final CheckListener listener;
+    private Consumer<String> heartbeat = line -> { };
+    private Duration longestSilence = Duration.ofSeconds(10);
 
     /**
      * @param audit    examines each
@@ -27,6 +32,15 @@ public final class Audits {
     public Audits(Audit audit, CheckListener listener) {
         this.audit = audit;
         this.listener = listener;
+    }
+
+    /** Sets what hears which checks are running, on the thread of {@link #run}, every ten seconds without a report. */
+    public void whileWaiting(Consumer<String> lines) {
+        heartbeat = lines;
+    }
+
+    void longestSilence(Duration period) {
+        longestSilence = period;
     }
 
     /**
@@ -70,6 +84,9 @@ public final class Audits {
                 futures.add(threads.submit(examination));
             }
             for (Future<Audit.Report> future : futures) {
+                while (!ends(future)) {
+                    audit.running().forEach(heartbeat);
+                }
                 report.accept(EndlessCode.result(future));
             }
         } finally {
@@ -79,6 +96,15 @@ public final class Audits {
             } finally {
                 shared.close();
             }
+        }
+    }
+
+    private boolean ends(Future<?> examination) throws InterruptedException {
+        try {
+            examination.get(longestSilence.toNanos(), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (ExecutionException | TimeoutException e) {
+            return examination.isDone();
         }
     }
 }

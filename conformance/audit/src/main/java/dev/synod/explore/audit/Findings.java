@@ -25,10 +25,12 @@ final class Findings {
 
     private final List<Finding> all = new ArrayList<>();
     private final List<String> explanations = new ArrayList<>();
+    private final List<String> symptoms = new ArrayList<>();
     private final List<String> bookkeeping = new ArrayList<>();
     private final Set<Omission> omissions = EnumSet.noneOf(Omission.class);
     /** Whether a check has failed and explained why. */
     private volatile boolean stopped;
+    private volatile String running = "the start";
     private boolean skipped;
     private long models;
     private long proofs;
@@ -91,6 +93,21 @@ final class Findings {
         explanations.addAll(lines);
     }
 
+    /** Explains an action that is never taken, or an open obligation. These follow a cause that a later check finds. */
+    void explainSymptom(String line) {
+        symptoms.add(line);
+    }
+
+    /** Makes the symptoms so far the cause, since the checks that could explain them have passed. */
+    void stopAtSymptoms() {
+        stopped = stopped || !symptoms.isEmpty();
+    }
+
+    /** Returns the check that was begun last. Any thread may ask. */
+    String running() {
+        return running;
+    }
+
     /** Explains a changed count, a stale record or a warning. These follow all violations, of which they are often a consequence. */
     void explainLast(String line) {
         bookkeeping.add(line);
@@ -108,6 +125,7 @@ final class Findings {
             skipped = true;
             return;
         }
+        running = what;
         int rows = all.size();
         int lines = explanations.size();
         try {
@@ -138,7 +156,7 @@ final class Findings {
     }
 
     List<String> explanations() {
-        return Stream.concat(explanations.stream(), bookkeeping.stream()).toList();
+        return Stream.of(explanations, symptoms, bookkeeping).flatMap(List::stream).toList();
     }
 
     /** Writes the trace of a failure. */

@@ -6,6 +6,7 @@ import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelFinder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,6 +75,14 @@ final class ModelStages {
             Duration taken = ModelChecks.checked(runner.run(models), selection.main(), settings, findings);
             processorTime = processorTime.plus(taken);
         }
+    }
+
+    /** Returns the specification of a folder without a machine: the module that is named after it, in camel case. */
+    Optional<Path> specification() {
+        String name = folder.getFileName().toString().replace("-", "") + ".tla";
+        return ModelFinder.modulesBelow(folder, path -> false).stream()
+                .filter(module -> module.getFileName().toString().equalsIgnoreCase(name))
+                .min(Comparator.comparing(Path::getNameCount));
     }
 
     ModelChecks.Selection selection() {

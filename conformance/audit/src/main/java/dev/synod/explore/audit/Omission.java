@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 enum Omission {
     OTHER_MODELS("other models", "synod audit NAME"),
+    NEIGHBOURS("neighbours of models", "synod audit NAME"),
     OTHER_INVARIANTS("other invariants", "synod audit NAME"),
     ENABLED_STEPS("enabled steps", "synod audit NAME"),
     ADVERSARIAL_SCHEDULES("adversarial schedules", "synod audit NAME"),

@@ -89,7 +89,7 @@ final class ReplayChecks {
         findings.add(new Finding("what they covered", (narrow ? "FAILED: only " : "ok: ") + Coverage.of(algorithm, schedules,
                 report.different()), Grade.of(!narrow)));
         // The comparison of steps may yet find the guard that is the cause.
-        never.forEach(action -> findings.explainLast(algorithm.name() + ": no schedule takes the specification's action " + action));
+        never.forEach(action -> findings.explainSymptom(algorithm.name() + ": no schedule takes the specification's action " + action));
     }
 
     /** Explains the shortest failing run; the others mostly have the same cause. */

@@ -1,7 +1,9 @@
 package dev.synod.explore.audit;
 
+import dev.synod.explore.ProofResults;
 import dev.synod.explore.claims.Claims;
 import dev.synod.prove.modules.ProofFiles;
+import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.manifest.ModelFinder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,6 +49,16 @@ final class SafetyProofs {
             throw new UncheckedIOException(e);
         }
         return proofs.stream().map(Path::normalize).distinct().toList();
+    }
+
+    /** Returns a hash of the modules and jars on which a result about a module depends. */
+    static ContentHash inputs(Path module, List<Path> library) throws IOException {
+        ContentHash inputs = new ContentHash().add("module", module.toRealPath().toString())
+                .add("modules", ProofResults.inputs(module, library));
+        for (Path jar : library.stream().filter(Files::isRegularFile).toList()) {
+            inputs.add("jar", Files.readAllBytes(jar));
+        }
+        return inputs;
     }
 
     static boolean hasProver() {

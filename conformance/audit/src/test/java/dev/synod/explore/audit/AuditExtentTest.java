@@ -91,7 +91,7 @@ class AuditExtentTest {
         assertThat(basic.standing()).isEqualTo(Standing.GOOD);
         assertThat(audit.verdictLine(basic)).contains("14 of 14 actions, from Init").doesNotContain("proof");
         assertThat(audit.omissions().orElseThrow())
-                .startsWith("Not run: other models, other invariants, enabled steps, "
+                .startsWith("Not run: other models, neighbours of models, other invariants, enabled steps, "
                 + "adversarial schedules, progress, safety proofs (synod audit synod); exploration");
 
         Audit.Report full = audit.extent(Extent.FULL).run(silent, 4, 1, 50, CheckListener.NONE, line -> { });

@@ -3,6 +3,7 @@ package dev.synod.explore.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.explore.audit.Audit.Standing;
+import dev.synod.explore.explorer.LoadedSpecs;
 import dev.synod.explore.explorer.Tally;
 import dev.synod.explore.mutation.LivenessRecord;
 import dev.synod.runtime.Action;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -135,6 +137,25 @@ class AuditTest {
         assertThat(moved.stories()).anyMatch(l -> l.contains("pins 126"));
         assertThat(verdicts(notRun)).contains("explorer: not run; using the pinned count");
         assertThat(Audit.table(notRun)).last().asString().contains("not run: 4");
+    }
+
+    @Tag("sweep")
+    @Test
+    void theExplorersRowFailsIfTheCodeLeavesTheSpecificationOrLacksAState() throws IOException, InterruptedException {
+        audit(model("00:10:00", STATES, ""), null);
+        Path specs = folder.resolve("specs");
+        for (var wrong : List.of(Tally.stoppingAt(3), Tally.countingTo(5))) {
+            Findings findings = new Findings();
+            try (LoadedSpecs loaded = new LoadedSpecs()) {
+                new ExplorerChecks(specs, List.of(), folder.resolve("failures"), new ReentrantLock(), findings)
+                        .run(wrong, true, new LastResults(folder.resolve("work"), specs), line -> { }, loaded);
+            }
+
+            assertThat(findings.all().get(0).what()).isEqualTo("explorer");
+            assertThat(findings.all().get(0).grade()).isEqualTo(Grade.WRONG);
+            assertThat(String.join("\n", findings.explanations())).contains("Step");
+        }
+        assertThat(folder.resolve("failures/tally-explored.ndjson")).isNotEmptyFile();
     }
 
     @Tag("sweep")
@@ -337,7 +358,9 @@ class AuditTest {
                 .replace("\\/ Reset(p)\n", "\\/ Reset(p) \\/ Never(p)\n"));
         Audit.Report report = audit.run(new Tally.Provider(), 200, 1, 50, new CheckListener() {}, line -> { });
 
-        assertThat(verdicts(report)).contains("200 simulated schedules: FAILED: never taken: Never");
+        assertThat(verdicts(report)).contains("200 simulated schedules: FAILED: never taken: Never",
+                "later checks: not run: the audit stops at the first cause");
+        assertThat(report.stories()).first().asString().endsWith("no schedule takes the specification's action Never");
         assertThat(report.standing()).isEqualTo(Standing.WRONG);
         assertThat(new Costs(folder.resolve("work")).shares()).singleElement().satisfies(share -> {
             assertThat(share.algorithm()).isEqualTo(report.algorithm());

@@ -2,6 +2,7 @@ package dev.synod.explore.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.synod.explore.explorer.Tally;
 import dev.synod.tlc.TlaTools;
@@ -11,10 +12,12 @@ import dev.synod.tlc.check.CheckSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +66,19 @@ class AuditsTest {
 
         assertThat(reported).containsExactly("60 simulated schedules", "machine", "2 simulated schedules");
         assertThat(progress).contains("tally: 60 of 60 schedules replayed", "tally: 2 of 2 schedules replayed");
+    }
+
+    @Test
+    void aLongCheckIsNamedWhileItRuns() {
+        Semaphore heard = new Semaphore(0);
+        Audits audits = new Audits(audit.extent(Audit.Extent.BASIC), NOBODY);
+        // The check goes on only when it has been named.
+        audits.add(new Tally.Provider(), 1, 1, 5, line -> heard.acquireUninterruptibly());
+        audits.longestSilence(Duration.ofMillis(10));
+        audits.whileWaiting(line -> heard.release(line.equals("tally: still checking simulated schedules") ? 1 : 0));
+
+        assertTimeoutPreemptively(Duration.ofMinutes(5), () -> audits.run(1, report -> { }));
+        assertThat(audit.running()).isEmpty();
     }
 
     @Test

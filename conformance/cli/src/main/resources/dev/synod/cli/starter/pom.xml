@@ -16,7 +16,7 @@
     <!-- synod:prove accepts only what the kernel has confirmed. -->
     <synod.kernelOnly>true</synod.kernelOnly>
     <!-- synod:audit samples 200 schedules instead of 1,000. -->
-    <synod.quick>true</synod.quick>
+    <synod.schedules>200</synod.schedules>
   </properties>
 
   <dependencyManagement>
@@ -55,9 +55,10 @@
         </configuration>
         <executions>
           <execution>
-            <id>check-models</id>
+            <id>audit</id>
             <phase>verify</phase>
-            <goals><goal>check</goal></goals>
+            <goals><goal>audit</goal></goals>
+            <configuration><brief>true</brief></configuration>
           </execution>
         </executions>
       </plugin>
