@@ -219,8 +219,8 @@ NothingEarlierOnTheWay ==
       \A a \in RequestsOf(p, p), b \in RequestsOf(q, q) : b \in queue[p] \/ Precedes(a, b)
 
 \* How much can be under way from one process to another: a request that the other has
-\* not received, a reply, the release, and the next request.  With that p has to wait
-\* for the other, since it has not heard anything later from it.
+\* not received, a reply, the release, and the next request.  This holds only in the
+\* small models: with request times up to 7, a second reply makes it five.
 AtMostFourUnderWay == \A e \in DOMAIN chan : Len(chan[e]) =< 4
 
 \* Three would be enough if only replies counted.

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
 
 /** Examines algorithms from end to end. */
 @Command(name = "audit", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Audit algorithms: check their models, runs, steps, progress and safety proofs.")
+        description = "Audit algorithms: check their models, runs, steps, progress and proofs.")
 final class AuditCommand implements Callable<Integer> {
 
     @Spec

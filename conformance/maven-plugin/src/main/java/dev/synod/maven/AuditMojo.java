@@ -43,7 +43,7 @@ import org.eclipse.aether.RepositorySystem;
 
 /**
  * Audits algorithms, and fails the build if a check fails or is undecided. Called by hand or with {@code synod.algorithm}, it runs every
- * check up to the safety proofs. Otherwise it leaves out the proofs, and with {@code synod.quick} all but models, simulated schedules,
+ * check up to the proofs. Otherwise it leaves out the proofs, and with {@code synod.quick} all but models, simulated schedules,
  * mutants and recorded traces. Its last line names what it has left out. The algorithms are those among the plugin's dependencies or, if
  * there are none, those on the project's test class path.
  */
@@ -105,7 +105,7 @@ public final class AuditMojo extends AbstractMojo {
     @Parameter(property = "synod.explore", defaultValue = "false")
     private boolean explore;
 
-    /** Whether to leave out the safety proofs. */
+    /** Whether to leave out the proofs. */
     @Parameter(property = "synod.prove.skip", defaultValue = "false")
     private boolean skipProve;
 

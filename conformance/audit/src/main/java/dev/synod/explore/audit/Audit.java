@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Examines an algorithm from end to end, the cheapest check first, and stops at the first cause of a failure. TLC checks its models, its
  * machine is run through many schedules and every trace is replayed, its steps are compared with the specification's, and its mutants must
- * be rejected. If asked, its safety proofs are checked, and the explorer visits every state of its small model.
+ * be rejected. If asked, its proofs are checked, and the explorer visits every state of its small model.
  */
 @NullMarked
 public class Audit {
@@ -88,7 +88,7 @@ public class Audit {
         BASIC,
         /** Also other invariants, the comparison of steps, adversarial schedules, progress and the neighbours of models. This is the default. */
         WITHOUT_PROOFS,
-        /** Also the safety proofs. They are unknown unless {@code synod-prove} and Z3 are on the class path. */
+        /** Also the proofs. They are unknown unless {@code synod-prove} and Z3 are on the class path. */
         FULL
     }
 
@@ -256,7 +256,7 @@ public class Audit {
                         "the directory of specifications", "name it (--specs DIR)"));
         ModelStages models = new ModelStages(folder, settings, some -> check(some, listener), findings);
         Path module = folders().module(algorithm.spec());
-        List<Path> proofs = SafetyProofs.of(folder, Optional.of(module), settings.library());
+        List<Path> proofs = CitedProofs.of(folder, Optional.of(module), settings.library(), false);
         findings.check("main model", models::main);
         Duration before = Costs.threadTime();
         try (Replayer replayer = Replayer.of(folders())) {
@@ -270,7 +270,7 @@ public class Audit {
             if (basic) {
                 code.omitTheRest();
             } else {
-                code.quickChecks(sample, models.selection(), proofs);
+                code.quickChecks(sample, models.selection(), CitedProofs.of(folder, Optional.of(module), settings.library(), true));
             }
             findings.stopAtSymptoms();
             Duration running = Costs.threadTime().minus(before);
@@ -305,8 +305,8 @@ public class Audit {
 
     /** Most mistakes in safety have a small counterexample to induction, which is found sooner than the other models are checked. */
     private void glance(List<Path> proofs, Findings findings) throws InterruptedException {
-        if (extent == Extent.FULL && !proofs.isEmpty() && Files.isRegularFile(proofs.get(0)) && SafetyProofs.hasProver()
-                && SafetyProofs.hasSolver()) {
+        if (extent == Extent.FULL && !proofs.isEmpty() && Files.isRegularFile(proofs.get(0)) && CitedProofs.hasProver()
+                && CitedProofs.hasSolver()) {
             String what = "proof " + ModuleSource.name(proofs.get(0));
             findings.check(what, () -> new ProofCheck(proofs.get(0), settings.library(), settings.work()).glance(what, findings));
         }
@@ -318,11 +318,11 @@ public class Audit {
         } else if (extent != Extent.FULL) {
             findings.omit(Omission.PROOFS, "they were not asked for");
         } else if (!proofs.stream().allMatch(Files::isRegularFile)) {
-            findings.add(new Finding("safety proofs", "FAILED: one is missing", Grade.WRONG));
+            findings.add(new Finding("proofs", "FAILED: one is missing", Grade.WRONG));
             proofs.stream().filter(proof -> !Files.isRegularFile(proof)).forEach(proof -> findings.explain(
                     Claims.FILE_NAME + " cites " + Words.path(proof) + ", which does not exist. Correct the name"));
-        } else if (!SafetyProofs.hasProver() || !SafetyProofs.hasSolver()) {
-            findings.add(new Finding("safety proofs", "UNKNOWN: the prover or Z3 is not on the class path", Grade.UNDECIDED));
+        } else if (!CitedProofs.hasProver() || !CitedProofs.hasSolver()) {
+            findings.add(new Finding("proofs", "UNKNOWN: the prover or Z3 is not on the class path", Grade.UNDECIDED));
         } else {
             for (Path proof : proofs) {
                 String what = "proof " + ModuleSource.name(proof);
@@ -335,6 +335,11 @@ public class Audit {
                         machine.writeLock().unlock();
                     }
                 });
+                boolean open = findings.all().stream().anyMatch(row -> row.what().equals(what) && row.grade() == Grade.UNDECIDED);
+                if (open && !proof.equals(proofs.get(proofs.size() - 1))) {
+                    findings.add(new Finding("later proofs", "not run: an earlier one is not complete", Grade.NOT_RUN));
+                    return;
+                }
             }
         }
     }
@@ -353,7 +358,7 @@ public class Audit {
     }
 
     /**
-     * Examines a specification that has no machine: its models, its recorded traces and, if asked, its safety proofs.
+     * Examines a specification that has no machine: its models, its recorded traces and, if asked, its proofs.
      *
      * @param name one of {@link #withoutMachine}
      */
@@ -371,7 +376,7 @@ public class Audit {
                     .recordedIn(RecordedTraces.folder(traces, specs, folder), name, brief));
         }
         Duration running = Costs.threadTime().minus(before);
-        List<Path> proofs = SafetyProofs.of(folder, Optional.empty(), settings.library());
+        List<Path> proofs = CitedProofs.of(folder, Optional.empty(), settings.library(), false);
         glance(proofs, findings);
         models.others(oneModel, List::of);
         Optional<Path> module = models.specification();

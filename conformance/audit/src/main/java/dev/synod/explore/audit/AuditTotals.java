@@ -45,7 +45,7 @@ record AuditTotals(long models, long proofs, long traces, long events, Set<Omiss
     }
 
     String figures() {
-        return Words.of(models, "model") + ", " + (proofs == 0 ? "" : Words.of(proofs, "safety proof") + ", ")
+        return Words.of(models, "model") + ", " + (proofs == 0 ? "" : Words.of(proofs, "proof") + ", ")
                 + Words.of(traces, "recorded trace") + ", " + validated();
     }
 

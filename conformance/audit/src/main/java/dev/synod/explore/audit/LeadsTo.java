@@ -163,7 +163,7 @@ final class LeadsTo {
             pending.clear();
             try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(trace), "a run");
                     TraceReader again = TraceReader.of(new ByteArrayInputStream(trace), "a run")) {
-                // Converting a state costs much. It is needless after an event that shows that no used variable changed.
+                // Converting a state costs much. It is needless if the event shows that no used variable changed.
                 boolean logged = engine.variables().stream().map(Variable::name).filter(used::contains)
                         .allMatch(reader.header().observed()::contains);
                 ReplayResult result = replayer.replay(reader, (events, session) -> {

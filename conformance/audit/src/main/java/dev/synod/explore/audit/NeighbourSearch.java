@@ -130,7 +130,7 @@ final class NeighbourSearch {
 
     /** Returns the file for the result of the modules and models as they are now. */
     private Path record(Path module, List<Model> quick) throws IOException {
-        ContentHash inputs = SafetyProofs.inputs(module, settings.library())
+        ContentHash inputs = CitedProofs.inputs(module, settings.library())
                 .add("engine", KitFingerprint.of(Engine.class, NeighbourSearch.class));
         for (Model model : models.models()) {
             inputs.add(model.name(), quick.indexOf(model) + " " + model.module() + model.expectation())

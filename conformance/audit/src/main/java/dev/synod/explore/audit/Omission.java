@@ -16,7 +16,7 @@ enum Omission {
     ENABLED_STEPS("enabled steps", "synod audit NAME"),
     ADVERSARIAL_SCHEDULES("adversarial schedules", "synod audit NAME"),
     PROGRESS("progress", "synod audit NAME"),
-    PROOFS("safety proofs", "synod audit NAME"),
+    PROOFS("proofs", "synod audit NAME"),
     UNSUPPORTED_STEPS("the comparison of steps", "not supported; the table says why"),
     UNSTATED_PROGRESS("progress", "it needs mostDown() and done() in the provider, or P ~> Q in a model"),
     UNDECLARED_PROGRESS("progress under faults", "it needs mostDown() in the provider, and no rounds"),

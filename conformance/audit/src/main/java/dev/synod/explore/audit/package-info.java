@@ -12,9 +12,6 @@
  * follow the counterexamples of specification mutants. While some conjunct has never been the only false one, the guided search is
  * repeated, up to five times.
  *
- * <p>Progress means that {@code done()} becomes true for the nodes that are up. For an algorithm that is never done, it means that the
- * required actions which recur without faults are taken again. It is enough that one policy succeeds.
- *
  * <p>{@code MachineMutationTest}, in the deep profile, mutates the code: it runs a sample of PIT's mutants of each bundled
  * machine against the audit's checks. PIT's default mutators, and the one that replaces a call by its receiver, change the code that
  * actions, their candidates, initial states and crashes run. The checks are trace validation, the comparison of steps with its searches,

@@ -92,7 +92,7 @@ class AuditExtentTest {
         assertThat(audit.verdictLine(basic)).contains("14 of 14 actions, from Init").doesNotContain("proof");
         assertThat(audit.omissions().orElseThrow())
                 .startsWith("Not run: other models, neighbours of models, other invariants, enabled steps, "
-                + "adversarial schedules, progress, safety proofs (synod audit synod); exploration");
+                + "adversarial schedules, progress, proofs (synod audit synod); exploration");
 
         Audit.Report full = audit.extent(Extent.FULL).run(silent, 4, 1, 50, CheckListener.NONE, line -> { });
         assertThat(verdicts(full)).contains("enabled steps: FAILED: code and specification differ")
@@ -131,6 +131,26 @@ class AuditExtentTest {
     }
 
     @Test
+    void aProofOfProgressIsCheckedAndAnOpenStepEndsTheProofs() throws Exception {
+        proof("Invariant == Types\nTHEOREM Spec => []Types");
+        for (String name : List.of("Counts_proof", "Later_proof")) {
+            Files.writeString(file(name + ".tla"), "---- MODULE " + name + " ----\nEXTENDS Tally\n"
+                    + "THEOREM Counts == Spec => <>(\\A p \\in Node : count[p] = Most)\n  BY DEF Spec\n====\n");
+        }
+        Files.writeString(file("claims.json"), """
+                {"system": "none", "claims": [
+                  {"kind": "progress", "claim": "It counts.", "theorems": ["Counts_proof: Counts"]},
+                  {"kind": "progress", "claim": "It does.", "theorems": ["Later_proof: Counts"]}]}
+                """);
+        Audit.Report report = audit(Extent.FULL);
+
+        assertThat(report.standing()).isEqualTo(Standing.UNDECIDED);
+        assertThat(verdicts(report)).containsSubsequence("proof Tally_proof: ok: proved Types",
+                "proof Counts_proof: UNKNOWN: an obligation is open", "later proofs: not run: an earlier one is not complete",
+                "mutants: none");
+    }
+
+    @Test
     void anActionThatNeverReturnsIsNamed() throws Exception {
         AtomicBoolean looping = new AtomicBoolean(true);
         AlgorithmProvider<?, ?> endless = Variant.performed(new Tally.Provider(), "Step"::equals,
@@ -160,7 +180,7 @@ class AuditExtentTest {
         proof("Invariant == Types\nTHEOREM Spec => []Types");
 
         assertThat(verdicts(audit(Extent.FULL))).contains("proof Tally_proof: ok: proved Types");
-        assertThat(lastLines).contains("1 safety proof").doesNotContain("safety proofs");
+        assertThat(lastLines).contains("1 proof").doesNotContain("proofs");
         assertThat(verdicts(audit(Extent.FULL))).contains("proof Tally_proof: ok: proved Types (up to date)");
         edit("Tally.tla", "\nSpec ==", "\nUnused == 1\nSpec ==");
         assertThat(verdicts(audit(Extent.FULL))).contains("proof Tally_proof: ok: proved Types");

@@ -2,6 +2,11 @@ package dev.synod.explore.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.engine.model.ModelLoader;
+import dev.synod.engine.search.ModelSearch;
+import dev.synod.engine.search.SearchOptions;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
 import dev.synod.explore.bytecode.BytecodeMutant;
 import dev.synod.explore.mutation.EarlierFindings;
 import dev.synod.explore.mutation.SpecMutant;
@@ -9,19 +14,27 @@ import dev.synod.explore.mutation.SpecMutants;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
+import dev.synod.runtime.FailedMachineException;
 import dev.synod.runtime.system.Chance;
+import dev.synod.spec.resolved.ResolutionException;
+import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.RunOptions;
+import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
@@ -33,10 +46,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Measures the audit of the README on mistakes that nobody chose: a sample of PIT's mutants of each Paxos machine, and
- * one of the mutants of its module. The property {@code synod.sample} draws other samples, and {@code synod.algorithms}
- * is a regular expression for the algorithms. The survivors of the default sample are listed with model-labelled
- * reasons.
+ * Measures the audit of the README on mistakes that nobody chose: PIT's mutants of the Paxos machines and of their
+ * policies, and mutants of the modules of that family and of six other algorithms. The property {@code synod.sample}
+ * draws other samples, {@code synod.algorithms} is a regular expression for the algorithms, and {@code synod.places} one
+ * for the places of the mutants of modules in {@code audit-sample.tsv}. The survivors of the default sample are listed
+ * with model-labelled reasons.
  */
 @Tag("deep")
 @Isolated
@@ -44,10 +58,17 @@ class AuditStrengthTest {
     private static final Path SPECS = Path.of("../../specs");
     private static final Path SURVIVORS = Path.of("src/test/resources/audit-survivors.tsv");
     private static final long SEED = Long.getLong("synod.sample", 20_270_102);
+    /** The seed of the mutants of modules and policies. */
+    private static final long LATER_SEED = Long.getLong("synod.sample", 20_270_103);
     private static final int SAMPLE = 20;
+    private static final List<String> PAXOS = List.of("synod", "paxos", "multi-paxos");
+    private static final int OTHERS = 6;
+    private static final int OF_EACH_OTHER = 5;
+    /** A policy that makes more calls and iterations in one check does not terminate. */
+    private static final long MOST_TICKS = 500_000_000;
     /**
      * The verdicts that would also be given if the code had the module's mistake. A changed count is not among them. An
-     * evaluation error is, but it is counted apart: no code can leave a variable without a value.
+     * evaluation error in a model other than the main one is, but it is counted apart.
      */
     private static final Pattern REFUTED =
             Pattern.compile(".*(: violates |assumption|evaluation error|an obligation is false).*");
@@ -57,12 +78,10 @@ class AuditStrengthTest {
 
     @BeforeAll
     static void copyTheSpecifications() throws IOException {
-        for (String family : List.of("lib", "paxos")) {
-            try (Stream<Path> files = Files.walk(SPECS.resolve(family))) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    Files.createDirectories(copyOf(file).getParent());
-                    Files.copy(file, copyOf(file));
-                }
+        try (Stream<Path> files = Files.walk(SPECS)) {
+            for (Path file : files.filter(Files::isRegularFile).filter(file -> !file.startsWith(SPECS.resolve("target"))).toList()) {
+                Files.createDirectories(copyOf(file).getParent());
+                Files.copy(file, copyOf(file));
             }
         }
     }
@@ -72,26 +91,83 @@ class AuditStrengthTest {
                 .resolve(SPECS.toAbsolutePath().normalize().relativize(file.toAbsolutePath().normalize()));
     }
 
+    /** Each draws its own rank, so that an edit of an algorithm changes little of the sample. */
+    private static <T> Stream<T> drawn(long seed, Stream<T> all, Function<T, String> key) {
+        return all.sorted(Comparator.comparingInt(each -> new Chance(seed).split(key.apply(each)).below(Integer.MAX_VALUE)));
+    }
+
+    private static boolean isAsked(String name) {
+        return name.matches(System.getProperty("synod.algorithms", ".*"));
+    }
+
     static Stream<Arguments> ofCode() {
-        return sample(MachineCode::mutants, BytecodeMutant::name);
+        return PAXOS.stream().filter(AuditStrengthTest::isAsked)
+                .flatMap(name -> drawn(SEED, MachineCode.mutants(Algorithms.named(name)).stream(), each -> name + each.name())
+                        .limit(SAMPLE).map(each -> Arguments.of(name, Named.of(each.name(), each))));
     }
 
+    /** The policy "eager" promises no progress. */
+    static Stream<Arguments> ofPolicies() {
+        Stream<Map.Entry<String, BytecodeMutant>> all = Stream.of("synod.Answering", "synod.Backoff", "synod.Elected",
+                "paxos.Answering", "paxos.Backoff", "paxos.Elected", "multipaxos.StableLeader").flatMap(type -> {
+                    String className = MutantLoader.ALGORITHMS + "paxos." + type;
+                    String name = type.substring(0, type.indexOf('.')).replace("multi", "multi-");
+                    return BytecodeMutant.of(Map.of(className, MutantLoader.FILES.find(className).orElseThrow()),
+                            other -> Optional.empty(), BytecodeMutant.DEFAULTS).stream().map(each -> Map.entry(name, each));
+                });
+        return drawn(LATER_SEED, all, each -> each.getKey() + each.getValue().name()).limit(SAMPLE)
+                .filter(each -> isAsked(each.getKey()))
+                .map(each -> Arguments.of(each.getKey(), Named.of(each.getValue().name(), each.getValue())));
+    }
+
+    /** Returns algorithms, each with a number among its mutants. The Paxos family and the others take turns. */
     static Stream<Arguments> ofModules() {
-        return sample(algorithm -> {
-            Path module = new SpecFolders(List.of(SPECS)).module(algorithm.spec());
-            return SpecMutants.of(module, List.of(), EarlierFindings.none());
-        }, SpecMutant::key);
+        List<String> others = drawn(LATER_SEED, Algorithms.all().stream().map(AlgorithmProvider::name), name -> name)
+                .filter(name -> !PAXOS.contains(name)).limit(OTHERS).toList();
+        return IntStream.range(0, 2 * OTHERS * OF_EACH_OTHER)
+                .filter(place -> Integer.toString(place + 1).matches(System.getProperty("synod.places", ".*")))
+                .mapToObj(place -> {
+                    List<String> group = place % 2 == 0 ? PAXOS : others;
+                    return Arguments.of(group.get(place / 2 % group.size()), place / 2 / group.size());
+                }).filter(each -> isAsked((String) each.get()[0]));
     }
 
-    /** Each mutant draws its own rank, so that an edit of the algorithm changes little of the sample. */
-    private static <T> Stream<Arguments> sample(Function<AlgorithmProvider<?, ?>, List<T>> all,
-            Function<T, String> key) {
-        return Stream.of("synod", "paxos", "multi-paxos")
-                .filter(name -> name.matches(System.getProperty("synod.algorithms", ".*")))
-                .flatMap(name -> all.apply(Algorithms.named(name)).stream()
-                        .sorted(Comparator.comparingInt(
-                                (T each) -> new Chance(SEED).split(name + key.apply(each)).below(Integer.MAX_VALUE)))
-                        .limit(SAMPLE).map(each -> Arguments.of(name, Named.of(key.apply(each), each))));
+    /** Returns the first mutants of an algorithm's modules, without those that are a mere evaluation error. */
+    static List<SpecMutant> mutants(String name, int count) {
+        Path module = new SpecFolders(List.of(folder.resolve("specs"))).module(Algorithms.named(name).spec());
+        Model main = ModelChecks.found(module.getParent(), new Findings()).first().get(0);
+        return drawn(LATER_SEED, SpecMutants.of(module, List.of(), EarlierFindings.none()).stream(), each -> name + each.key())
+                .filter(mutant -> canBeEvaluated(main, mutant)).limit(count).toList();
+    }
+
+    private static boolean canBeEvaluated(Model main, SpecMutant mutant) {
+        try {
+            return with(mutant, () -> {
+                var model = ModelLoader.load(main.module(), ModelChecks.configuration(main),
+                        SharedModules.library(main.module(), List.of()));
+                AtomicInteger states = new AtomicInteger();
+                EvalException failure = ModelSearch.run(model, SearchOptions.of(1, null, false, state -> {
+                    if (states.incrementAndGet() > 20_000) {
+                        throw new LimitException("enough states");
+                    }
+                })).failure();
+                return failure == null || !failure.isOfSpecification();
+            });
+        } catch (EvalException | ResolutionException e) {
+            return false;
+        } catch (Exception e) {
+            throw new AssertionError(mutant.key(), e);
+        }
+    }
+
+    private static <T> T with(SpecMutant mutant, Callable<T> task) throws Exception {
+        String original = Files.readString(mutant.file());
+        try {
+            Files.writeString(mutant.file(), mutant.text());
+            return task.call();
+        } finally {
+            Files.writeString(mutant.file(), original);
+        }
     }
 
     private static Audit audit(Path traces) {
@@ -125,22 +201,38 @@ class AuditStrengthTest {
         }
     }
 
+    /** Only the check of progress is run. */
+    @ParameterizedTest
+    @MethodSource("ofPolicies")
+    void aMistakeInAPolicyIsNamed(String name, BytecodeMutant mutant) throws IOException {
+        Audit.Report report = new Audit.Report(name, List.of(), List.of());
+        Optional<String> cause;
+        MutantLoader.restart(MOST_TICKS);
+        try {
+            AlgorithmProvider<?, ?> algorithm = MutantLoader.load(Algorithms.named(name), mutant);
+            cause = EnabledStepsTest.progress(algorithm, 1, false, folder).explanations().stream().findFirst();
+        } catch (FailedMachineException e) {
+            cause = Optional.of("the policy fails: " + e.getMessage());
+        } finally {
+            MutantLoader.restart(Long.MAX_VALUE);
+        }
+        System.out.println(mutant.description());
+        judge(name, mutant.name(), report,
+                cause.map(text -> new Audit.Row("progress", text, Audit.Standing.WRONG, null, null, null, null)));
+    }
+
     /** The code is assumed to have the same mistake, so it is not run. */
     @ParameterizedTest
     @MethodSource("ofModules")
-    void aMistakeInTheModuleIsNamed(String name, SpecMutant mutant) throws IOException, InterruptedException {
-        Path module = copyOf(mutant.file());
-        String original = Files.readString(module);
+    void aMistakeInTheModuleIsNamed(String name, int number) throws Exception {
+        SpecMutant mutant = mutants(name, number + 1).get(number);
         Audit audit = audit(folder.resolve("no-traces"));
         Audit.Shared machines = audit.share();
         try (machines) {
-            Files.writeString(module, mutant.text());
-            Audit.Report report = audit.run(name, CheckListener.NONE);
+            Audit.Report report = with(mutant, () -> audit.run(name, CheckListener.NONE));
             judge(name, mutant.key(), report, report.rows().stream()
                     .filter(row -> row.standing() == Audit.Standing.WRONG && REFUTED.matcher(row.verdict()).matches())
                     .findFirst());
-        } finally {
-            Files.writeString(module, original);
         }
     }
 
@@ -149,7 +241,7 @@ class AuditStrengthTest {
         List<String> others = report.rows().stream()
                 .filter(row -> row.standing() == Audit.Standing.WRONG || row.standing() == Audit.Standing.UNDECIDED)
                 .map(row -> row.what() + ": " + row.verdict()).toList();
-        System.out.println(String.join("\t", "seed " + SEED, name, mutant,
+        System.out.println(String.join("\t", name, mutant,
                 cause.map(row -> row.what() + ": " + row.verdict()).orElse("survives " + others)));
         boolean listed = Files.readAllLines(SURVIVORS).stream()
                 .anyMatch(line -> line.startsWith(name + "\t" + mutant + "\t"));

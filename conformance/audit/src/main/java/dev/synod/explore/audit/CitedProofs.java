@@ -9,31 +9,33 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/** Finds the modules that prove the safety of an algorithm. The prover is an optional dependency of the audit. */
+/** Finds the modules with the proofs of an algorithm. The prover is an optional dependency of the audit. */
 @NullMarked
-final class SafetyProofs {
+final class CitedProofs {
     private static final String SUFFIX = "_proof.tla";
 
-    private SafetyProofs() {
+    private CitedProofs() {
     }
 
     /**
-     * Returns the specification's own {@code X_proof}, and then the modules that its claims of safety cite. Without a
-     * file of claims nothing says what a proof is about, so all proofs in the folder are returned.
+     * Returns the specification's own {@code X_proof}, and then the modules that its claims cite, those of safety
+     * first. Without a file of claims nothing says what a proof is about, so all proofs in the folder are returned.
      */
-    static List<Path> of(Path folder, Optional<Path> specification, List<Path> library) {
+    static List<Path> of(Path folder, Optional<Path> specification, List<Path> library, boolean onlySafety) {
         Set<Path> proofs = new LinkedHashSet<>();
         specification.map(module -> folder.resolve(module.getFileName().toString().replaceFirst("\\.tla$", SUFFIX)))
                 .filter(Files::isRegularFile).ifPresent(proofs::add);
         try {
             if (Files.isRegularFile(folder.resolve(Claims.FILE_NAME))) {
-                Claims.read(folder).claims().stream().filter(claim -> claim.kind().equals("safety"))
+                Claims.read(folder).claims().stream().filter(claim -> !onlySafety || claim.kind().equals("safety"))
+                        .sorted(Comparator.comparing(claim -> !claim.kind().equals("safety")))
                         .flatMap(claim -> claim.theorems().stream())
                         .forEach(cited -> proofs.add(folder.resolve(cited.split(":", 2)[0].strip() + ".tla")));
             } else {
@@ -70,6 +72,6 @@ final class SafetyProofs {
     }
 
     private static boolean isOnClassPath(String resource) {
-        return SafetyProofs.class.getResource("/" + resource) != null;
+        return CitedProofs.class.getResource("/" + resource) != null;
     }
 }
