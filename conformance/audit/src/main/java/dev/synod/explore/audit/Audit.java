@@ -86,7 +86,7 @@ public class Audit {
     public enum Extent {
         /** Models, simulated schedules, mutants and recorded traces. */
         BASIC,
-        /** Also other invariants, the comparison of steps, adversarial schedules, progress and the neighbours of models. This is the default. */
+        /** The default: also other invariants, the comparison of steps, adversarial schedules, progress and neighbouring models. */
         WITHOUT_PROOFS,
         /** Also the proofs. They are unknown unless {@code synod-prove} and Z3 are on the class path. */
         FULL
@@ -420,7 +420,8 @@ public class Audit {
 
     /** Returns a line for each examination that has begun and not ended. Any thread may ask. */
     List<String> running() {
-        return unfinished.entrySet().stream().map(each -> each.getKey() + ": still checking " + each.getValue().running()).sorted().toList();
+        return unfinished.entrySet().stream().map(each -> each.getKey() + ": still checking " + each.getValue().running())
+                .sorted().toList();
     }
 
     private Report report(String name, Findings findings) {

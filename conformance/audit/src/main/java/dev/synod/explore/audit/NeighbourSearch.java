@@ -22,6 +22,7 @@ import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.KitFingerprint;
 import dev.synod.tlc.SharedModules;
+import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
@@ -114,6 +115,8 @@ final class NeighbourSearch {
             if (record.equals(record(module, quick))) {
                 Findings.write(record, verdict.getBytes(StandardCharsets.UTF_8));
             }
+        } catch (ResolutionException | RefusedException | UnusableInputException e) {
+            findings.add(new Finding(WHAT, "not run: the engine cannot load the modules", Grade.NOT_RUN));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
