@@ -105,6 +105,11 @@ public final class Engine {
                 : null;
     }
 
+    /** Compiles from now on for values that grow with a trace. */
+    public void compileForTraces() {
+        globals.compileForTraces();
+    }
+
     /** Makes a recursion overflow after so many nested calls that each lengthen a sequence, in all evaluations. */
     public void limitGrowth(int calls) {
         globals.limitGrowth(calls);

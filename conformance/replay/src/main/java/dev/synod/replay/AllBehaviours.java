@@ -26,6 +26,7 @@ final class AllBehaviours {
     private final ReplayListener listener;
     private final Watchdog watchdog;
     private final LineOrder order;
+    private final SlowGuards slow;
     private final List<KnownDivergences.Met> met = new ArrayList<>();
     private boolean begun;
     private long events;
@@ -41,6 +42,7 @@ final class AllBehaviours {
         reader = trace.events();
         opinion = trace.spec().opinion();
         order = new LineOrder(trace.header());
+        slow = new SlowGuards(trace.spec().engine().specification().evaluator(), reader.name());
     }
 
     /** Goes on until a condition holds of the states, and returns true, or until there is a verdict, and returns false. */
@@ -61,7 +63,9 @@ final class AllBehaviours {
     /** Goes on until there is a verdict, and explains it. The time is counted from a value of {@link System#nanoTime}. */
     ValidatedTrace result(long start) {
         followUntil(states -> false);
-        return Objects.requireNonNull(findings).explained(trace, session, order, known, Duration.ofNanos(System.nanoTime() - start));
+        ValidatedTrace result = Objects.requireNonNull(findings)
+                .explained(trace, session, order, known, Duration.ofNanos(System.nanoTime() - start));
+        return slow.after(events).map(result::plus).orElse(result);
     }
 
     boolean hasDroppedStates() {
@@ -105,7 +109,7 @@ final class AllBehaviours {
         order.add(event, reader.line());
         Verdict against = session.accept(event, reader.line());
         if (against == null) {
-            events++;
+            slow.announce(++events);
             if (opinion != null && opinion.hasInvariants()) {
                 watchdog.start();
                 opinion.explained(session.states());

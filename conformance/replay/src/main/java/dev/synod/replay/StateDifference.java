@@ -44,7 +44,7 @@ final class StateDifference {
 
     /** Reports a variable's current value; null where it may have several. */
     public void now(String variable, Value current) {
-        Value value = current instanceof LargeFunction large ? large.table() : current;
+        Value value = listed(current);
         Object before = reported.put(variable, value == null ? OPEN : value);
         if (before == value || before == OPEN && value == null) {
             return;
@@ -62,7 +62,13 @@ final class StateDifference {
         }
     }
 
-    private void change(List<String> path, Value before, Value after) {
+    private static Value listed(Value value) {
+        return value instanceof LargeFunction large ? large.table() : value;
+    }
+
+    private void change(List<String> path, Value old, Value current) {
+        Value before = listed(old);
+        Value after = listed(current);
         if (before == after) {
             return;
         }
@@ -140,7 +146,8 @@ final class StateDifference {
         now.stream().filter(e -> !old.contains(e)).forEach(e -> to.added(path, e));
     }
 
-    private void tell(List<String> path, Value value) {
+    private void tell(List<String> path, Value given) {
+        Value value = listed(given);
         if (isSet(value)) {
             to.set(path);
             texts(value).forEach(e -> to.added(path, e));
@@ -158,7 +165,8 @@ final class StateDifference {
         }
     }
 
-    private void retract(List<String> path, Value value) {
+    private void retract(List<String> path, Value given) {
+        Value value = listed(given);
         if (isSet(value) || !parts(path, value)) {
             to.gone(path);
         } else if (value instanceof MapValue f) {

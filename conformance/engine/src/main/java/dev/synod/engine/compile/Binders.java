@@ -61,7 +61,7 @@ final class Binders {
             case FUNCTION -> function(bind, null, scope, mode);
             case CHOOSE, FILTER -> {
                 Expr.Range range = bind.ranges().get(0);
-                Term set = unit.set(range, bind.position(), scope, mode);
+                Term set = Lookups.set(unit, bind, range, scope, mode);
                 Pattern pattern = unit.pattern(range.symbols(), range.tuple(), scope);
                 Term body = unit.term(bind.body(), pattern.scope(), mode);
                 Atoms atoms = unit.globals.atoms;
@@ -112,7 +112,7 @@ final class Binders {
             return wanted && unit.probes != null ? Probes.keptIfTrue(body) : body;
         }
         Expr.Range range = bind.ranges().get(index);
-        Term set = unit.set(range, bind.position(), outside, mode);
+        Term set = Lookups.set(unit, bind, range, outside, mode);
         Pattern pattern = unit.pattern(range.symbols(), range.tuple(), inside);
         Term body = quantifier(bind, index + 1, outside, pattern.scope(), mode, inner);
         Quantifier loop = new Quantifier(pattern, body, wanted, bind.position());
@@ -156,7 +156,7 @@ final class Binders {
         };
     }
 
-    private static Term filter(String name, Term set, Pattern pattern, Term body) {
+    static Term filter(String name, Term set, Pattern pattern, Term body) {
         return f -> {
             SetValue base = SetValue.cast(set.eval(f));
             if (Sets.staysLazy(base)) {

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class Globals {
     /** The most nested calls that may each lengthen a sequence. Only the diagnosis of an overflow sets it. */
     volatile int longestGrowth = Integer.MAX_VALUE;
+    /** Whether programs are compiled for values that grow with a trace. It changes their speed only. */
+    volatile boolean forTraces;
     final Atoms atoms;
     final Library library;
     final Map<Definition, Term> definitions = new ConcurrentHashMap<>();
@@ -57,6 +59,11 @@ public final class Globals {
 
     int variables() {
         return variables;
+    }
+
+    /** Makes the programs that are compiled from now on look up the elements of large sets, and share large functions. */
+    public void compileForTraces() {
+        forTraces = true;
     }
 
     /** Makes a recursion overflow after so many nested calls that each lengthen a sequence. */

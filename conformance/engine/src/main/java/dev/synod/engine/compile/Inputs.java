@@ -71,7 +71,7 @@ final class Inputs {
                 value = function.get(f.slots[input.slot()]);
             }
             if (value != null) {
-                if (isLazy(value) || value instanceof LargeFunction) {
+                if (isLazy(value) || !f.watch.isStrict() && LargeFunction.isOrHolds(value)) {
                     return null;
                 }
                 values[i] = value;

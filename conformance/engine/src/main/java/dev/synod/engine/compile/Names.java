@@ -7,7 +7,6 @@ import dev.synod.engine.compile.Scope.Meaning;
 import dev.synod.engine.compile.Scope.Mode;
 import dev.synod.engine.library.Operator;
 import dev.synod.engine.value.Atom;
-import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.Hole;
@@ -205,16 +204,16 @@ final class Names {
         } else if (call.asksForQueue()) {
             return queue(call.position());
         }
-        Atoms atoms = unit.globals.atoms;
+        Globals globals = unit.globals;
         Position at = call.position();
-        return unit.traced ? TracedTerms.library(definition.source(), terms, operands -> applied(operator, operands, firstSlots, atoms, at))
-                : applied(operator, terms, firstSlots, atoms, at);
+        return unit.traced ? TracedTerms.library(definition.source(), terms, operands -> applied(operator, operands, firstSlots, globals, at))
+                : applied(operator, terms, firstSlots, globals, at);
     }
 
-    private static Term applied(Operator operator, Term[] terms, int[] firstSlots, Atoms atoms, Position at) {
+    private static Term applied(Operator operator, Term[] terms, int[] firstSlots, Globals globals, Position at) {
         return f -> {
             try {
-                return operator.apply(new Application(f, terms, firstSlots, atoms));
+                return operator.apply(new Application(f, terms, firstSlots, globals));
             } catch (EvalException e) {
                 throw e.at(at);
             }
@@ -253,13 +252,18 @@ final class Names {
         private final Frame frame;
         private final Term[] terms;
         private final int[] firstSlots;
-        private final Atoms atoms;
+        private final Globals globals;
 
-        Application(Frame frame, Term[] terms, int[] firstSlots, Atoms atoms) {
+        Application(Frame frame, Term[] terms, int[] firstSlots, Globals globals) {
             this.frame = frame;
             this.terms = terms;
             this.firstSlots = firstSlots;
-            this.atoms = atoms;
+            this.globals = globals;
+        }
+
+        @Override
+        public boolean sharesEntries() {
+            return globals.forTraces && !isStrict();
         }
 
         @Override
@@ -286,7 +290,7 @@ final class Names {
 
         @Override
         public Value string(String text) {
-            return atoms.string(text);
+            return globals.atoms.string(text);
         }
 
         @Override
@@ -300,10 +304,10 @@ final class Names {
             if (set.bound() > 1) {
                 frame.watch.note(new Watch.Choice(null, set, false));
             }
-            Order order = atoms.release().order();
+            Order order = globals.atoms.release().order();
             List<Value> sorted = order.sort(set);
-            atoms.modelValueOrder().noteChoice(sorted);
-            atoms.release().compare(order, sorted, other -> other.sort(set));
+            globals.atoms.modelValueOrder().noteChoice(sorted);
+            globals.atoms.release().compare(order, sorted, other -> other.sort(set));
             return sorted;
         }
     }

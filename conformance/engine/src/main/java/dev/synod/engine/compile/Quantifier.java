@@ -154,7 +154,9 @@ final class Quantifier {
 
     private boolean findLazily(Frame f, SetValue set) {
         EvalException[] failure = new EvalException[1];
+        long[] visited = {0};
         boolean found = f.watch.anyMatch(set, element -> {
+            visited[0]++;
             f.watch.tick();
             try {
                 pattern.bind(f, element);
@@ -164,6 +166,7 @@ final class Quantifier {
                 return false;
             }
         });
+        f.watch.scans().add(position, visited[0]);
         return result(f, found, failure[0]);
     }
 

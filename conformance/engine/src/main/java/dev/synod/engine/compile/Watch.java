@@ -32,6 +32,7 @@ public final class Watch {
     /** The heap that was in use when these became many. */
     long heapBefore;
 
+    private final Scans scans = new Scans();
     private int ticks;
     private int sampler;
     private int level;
@@ -64,6 +65,11 @@ public final class Watch {
         deadline = System.nanoTime() + nanoseconds;
         limited = true;
         late = false;
+    }
+
+    /** Returns the counts of long loops. */
+    public Scans scans() {
+        return scans;
     }
 
     /** Removes the time limit. */

@@ -26,6 +26,11 @@ public interface Operator {
             return false;
         }
 
+        /** Returns whether a growing function should share its entries with its earlier versions. */
+        default boolean sharesEntries() {
+            return false;
+        }
+
         /** Evaluates an ordinary argument, anew at each call. */
         Value get(int index);
 

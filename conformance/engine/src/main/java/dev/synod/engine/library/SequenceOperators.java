@@ -5,6 +5,7 @@ import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.LargeFunction;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.TupleValue;
@@ -58,6 +59,9 @@ final class SequenceOperators {
     }
 
     private static int length(Operator.Arguments a, Value sequence) {
+        if (sequence instanceof LargeFunction large && large.isSequence()) {
+            return (int) large.domain().bound();
+        }
         return Atom.isString(sequence) ? a.text(sequence).length() : TupleValue.sequence(sequence).size();
     }
 

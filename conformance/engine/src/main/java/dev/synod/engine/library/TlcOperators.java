@@ -4,6 +4,7 @@ import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.LargeFunction;
 import dev.synod.engine.value.LazyFunction;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.SetValue;
@@ -27,7 +28,7 @@ final class TlcOperators {
     static @Nullable Operator find(String name) {
         return switch (name) {
             case ":>" -> a -> FunctionValue.of(ArraySet.of(a.get(0)), new Value[] {a.get(1)});
-            case "@@" -> a -> merged(a.function(0), a.function(1));
+            case "@@" -> TlcOperators::merged;
             case "Print" -> a -> a.get(1);
             case "Any" -> a -> Sets.ANY;
             case "PrintT" -> a -> BoolValue.TRUE;
@@ -45,12 +46,30 @@ final class TlcOperators {
         };
     }
 
+    private static Value merged(Operator.Arguments a) {
+        FunctionValue first = a.function(0);
+        FunctionValue second = a.function(1);
+        Value merged = merged(first, second);
+        return a.sharesEntries() ? LargeFunction.ifGrown(Math.max(first.domain().bound(), second.domain().bound()), merged) : merged;
+    }
+
+    /** Returns whether the entries of one function are best put into another one by one. */
+    private static boolean isAddedTo(FunctionValue few, FunctionValue many) {
+        double size = few.domain().bound();
+        return many instanceof LargeFunction ? size <= many.domain().bound() / 8 : size == 1 && many.domain().isEnumerable();
+    }
+
     private static Value merged(FunctionValue first, FunctionValue second) {
-        if (first.domain().bound() == 1 && second.domain().isEnumerable()) {
-            return second.put(first.keys().get(0), first.values()[0]);
-        } else if (second.domain().bound() == 1 && first.domain().isEnumerable()) {
-            Value key = second.keys().get(0);
-            return first.get(key) == null ? first.put(key, second.apply(key)) : first;
+        boolean overrides = isAddedTo(first, second);
+        if (overrides || isAddedTo(second, first)) {
+            FunctionValue few = overrides ? first : second;
+            FunctionValue all = overrides ? second : first;
+            ArraySet keys = few.keys();
+            for (int i = 0; i < keys.size(); i++) {
+                Value key = keys.get(i);
+                all = overrides || all.get(key) == null ? all.put(key, few.apply(key)) : all;
+            }
+            return all;
         }
         SetValue domain = Sets.union(first.domain(), second.domain());
         UnaryOperator<Value> rule = key -> {

@@ -1,6 +1,7 @@
 package dev.synod.engine.value;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
@@ -12,17 +13,22 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class LargeFunction extends FunctionValue {
+    private static final int FEW = 32;
+
     private final SetValue domain;
+    /** True only if the domain is {@code 1..n}. */
+    private final boolean isSequence;
     private final HashTrie entries;
     /** The table, once it was asked for. Threads that race to set it write equal ones. */
     private @Nullable FunctionValue table;
-    /** The table of the version before, if it had one and the same domain. Copying it is much faster than listing the entries. */
+    /** The table of the version before, if it had one and lost no key. Copying it is much faster than listing the entries. */
     private final @Nullable Change change;
 
     private record Change(FunctionValue table, Value key) {}
 
-    private LargeFunction(SetValue domain, HashTrie entries, @Nullable Change change) {
+    private LargeFunction(SetValue domain, boolean isSequence, HashTrie entries, @Nullable Change change) {
         this.domain = domain;
+        this.isSequence = isSequence;
         this.entries = entries;
         this.change = change;
     }
@@ -38,7 +44,30 @@ public final class LargeFunction extends FunctionValue {
         for (int i = 0; i < values.length; i++) {
             entries = entries.with(keys.get(i), values[i]);
         }
-        return new LargeFunction(keys, entries, null);
+        LargeFunction large = new LargeFunction(keys, function instanceof TupleValue, entries, null);
+        large.table = function;
+        return large;
+    }
+
+    /**
+     * Returns a function in this form if it has just grown past a multiple of some size. Converting costs all entries,
+     * so that is rare even if each step replaces the function by a logged one.
+     */
+    public static Value ifGrown(double sizeBefore, Value value) {
+        boolean passed = Shapes.isTable(value)
+                && (long) ((FunctionValue) value).domain().bound() / LargeSet.LEAST > (long) sizeBefore / LargeSet.LEAST;
+        return passed ? ifLarge(value) : value;
+    }
+
+    /** Returns whether a value is in this form, or is a small table with such an entry. Its hash would read all entries. */
+    public static boolean isOrHolds(Value value) {
+        return value instanceof LargeFunction || value instanceof FunctionValue function && Shapes.isTable(value)
+                && function.domain().bound() <= FEW && Arrays.stream(function.values()).anyMatch(LargeFunction::isOrHolds);
+    }
+
+    /** Returns whether the domain is known to be {@code 1..n}. */
+    public boolean isSequence() {
+        return isSequence;
     }
 
     /** Returns the arguments at which two finite functions differ, including those that only one of them has. */
@@ -67,7 +96,8 @@ public final class LargeFunction extends FunctionValue {
     @Override
     public FunctionValue with(Value argument, Value value) {
         FunctionValue known = table;
-        return new LargeFunction(domain, entries.with(argument, value.settled()), known == null ? null : new Change(known, argument));
+        return new LargeFunction(domain, isSequence, entries.with(argument, value.settled()),
+                known == null ? null : new Change(known, argument));
     }
 
     @Override
@@ -75,7 +105,10 @@ public final class LargeFunction extends FunctionValue {
         if (get(argument) != null) {
             return with(argument, value);
         }
-        return new LargeFunction(sharedDomain().with(argument), entries.with(argument, value.settled()), null);
+        boolean appends = isSequence && argument.equals(IntValue.of((long) domain.bound() + 1));
+        FunctionValue known = table;
+        return new LargeFunction(sharedDomain().with(argument), appends, entries.with(argument, value.settled()),
+                known == null ? null : new Change(known, argument));
     }
 
     @Override
@@ -84,7 +117,7 @@ public final class LargeFunction extends FunctionValue {
             return this;
         }
         LargeSet fewer = sharedDomain().without(argument);
-        LargeFunction rest = new LargeFunction(fewer, entries.with(argument, null), null);
+        LargeFunction rest = new LargeFunction(fewer, false, entries.with(argument, null), null);
         return fewer.size() < LargeSet.LEAST / 2 ? rest.table() : rest;
     }
 
@@ -104,11 +137,16 @@ public final class LargeFunction extends FunctionValue {
         return domain instanceof LargeSet large ? large : LargeSet.of(domain);
     }
 
+    /** Returns whether it also has an array of all its values, which it shares with no other version. */
+    public boolean hasTable() {
+        return table != null || change != null;
+    }
+
     @Override
     public FunctionValue table() {
         FunctionValue known = table;
         if (known == null) {
-            known = change == null ? over(domain.explicit(), this::apply) : change.table().with(change.key(), apply(change.key()));
+            known = change == null ? over(domain.explicit(), this::apply) : change.table().put(change.key(), apply(change.key()));
             table = known;
         }
         return known;

@@ -94,7 +94,12 @@ public final class LargeSet extends SetValue {
     /** Returns a subset that has all elements with the wanted values of some fields, and as a rule few others. */
     public SetValue candidates(Map<? extends FieldIndex.Field<Value>, Value> wanted) {
         // Where many fit, it is better to try the newest first.
-        List<Value> found = wanted.isEmpty() ? null : log.candidates(wanted, LEAST / 4);
+        return candidates(wanted, LEAST / 4);
+    }
+
+    /** Returns such a subset, or the whole set if more than some elements fit. */
+    public SetValue candidates(Map<? extends FieldIndex.Field<Value>, Value> wanted, int most) {
+        List<Value> found = wanted.isEmpty() ? null : log.candidates(wanted, most);
         return found == null ? this : added.union(ArraySet.of(found).filter(this::contains));
     }
 

@@ -77,7 +77,7 @@ public final class ValueText {
 
     private ValueText write(Value value) {
         if (value instanceof IntValue number) {
-            text.append(number.toBig());
+            text.append(number.isSmall() ? Long.toString(number.value()) : number.toBig().toString());
         } else if (value instanceof BoolValue bool) {
             text.append(bool.value() ? "TRUE" : "FALSE");
         } else if (value instanceof Atom atom) {

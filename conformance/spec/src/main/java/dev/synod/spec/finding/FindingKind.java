@@ -71,6 +71,7 @@ public enum FindingKind {
     SKIPPED_STEP(Severity.WARNING),
     LINE_ORDER(Severity.WARNING),
     MERGED_ORDER(Severity.WARNING),
+    SLOW_GUARD(Severity.NOTE),
     INPUT_WARNING(Severity.WARNING),
     PENDING_CALLS(Severity.NOTE),
     SKIPPED_CALLS(Severity.NOTE),

@@ -123,6 +123,7 @@ public final class LoadedSpecification {
             throw new SpecException(String.valueOf(e.getMessage()), e);
         }
         engine = loader.engine();
+        engine.compileForTraces();
         evaluator = new Evaluator(engine);
         values = loader.values();
         dependencies = new Dependencies(engine);

@@ -81,7 +81,7 @@ public final class Updating {
     // -- functions ---------------------------------------------------------------------------------------------------
 
     private static Value append(Value value, Value argument, String variable, Update update) {
-        if (value instanceof TupleValue tuple) {
+        if (value instanceof FunctionValue function && function.table() instanceof TupleValue tuple) {
             return tuple.append(argument);
         }
         throw inapplicable(value, "a sequence", variable, update);
