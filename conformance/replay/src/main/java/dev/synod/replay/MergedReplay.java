@@ -610,7 +610,7 @@ final class MergedReplay {
         ReplayResult result = new ReplayResult(name, header, verdict, complete, events, session.coverage(), List.of(),
                 Duration.ofNanos(System.nanoTime() - start), session.places(), counts.get());
         boolean isOneFile = IntStream.range(0, merge.size()).mapToObj(merge::name).anyMatch(name::equals);
-        return new ValidatedTrace(result, isOneFile ? name : "", warnings, null)
+        return new ValidatedTrace(result, isOneFile ? name : "", warnings, null, ReplaySession.cause(session, verdict))
                 .leaving(session.unlogged().withGap(merge.gap()), merge.skipped());
     }
 }

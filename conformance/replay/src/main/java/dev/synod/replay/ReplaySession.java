@@ -7,7 +7,10 @@ import dev.synod.engine.value.LimitException;
 import dev.synod.replay.engine.Refutation;
 import dev.synod.replay.engine.analysis.CoveragePoints;
 import dev.synod.replay.engine.explanation.Blame;
+import dev.synod.replay.engine.explanation.Cause;
 import dev.synod.replay.engine.explanation.Explainer;
+import dev.synod.replay.engine.explanation.GuardCauses;
+import dev.synod.replay.engine.explanation.RecentChanges;
 import dev.synod.replay.engine.search.Assignment;
 import dev.synod.replay.engine.search.EventOrder;
 import dev.synod.replay.engine.search.EventReader;
@@ -46,6 +49,7 @@ final class ReplaySession implements SpecChecker.Session {
     private final String trace;
     private final TraceHeader header;
     private final TraceSearch search;
+    private final RecentChanges changes;
     /** Whether the event taken last may come before others. */
     private boolean mayComeFirst;
     private boolean tooManyStates;
@@ -60,25 +64,27 @@ final class ReplaySession implements SpecChecker.Session {
 
     /** @param trace what errors call it */
     ReplaySession(Assignment assignment, String trace, TraceHeader header) {
-        this(assignment, trace, header, new TraceSearch(assignment, trace, header));
+        this(assignment, trace, header, new TraceSearch(assignment, trace, header),
+                new RecentChanges(assignment.specification().evaluator().engine().variables()));
     }
 
-    private ReplaySession(Assignment assignment, String trace, TraceHeader header, TraceSearch search) {
+    private ReplaySession(Assignment assignment, String trace, TraceHeader header, TraceSearch search, RecentChanges changes) {
         this.assignment = assignment;
         this.specification = assignment.specification();
         this.trace = trace;
         this.header = header;
         this.search = search;
+        this.changes = changes;
     }
 
     @Override
     public SpecChecker.Session fork() {
-        return new ReplaySession(assignment, trace, header, search.fork());
+        return new ReplaySession(assignment, trace, header, search.fork(), changes.copy());
     }
 
     @Override
     public SpecChecker.Session part(String argument, dev.synod.trace.Value value) {
-        return new ReplaySession(assignment, trace, header, search.part(argument, specification.values().decode(value)));
+        return new ReplaySession(assignment, trace, header, search.part(argument, specification.values().decode(value)), changes.copy());
     }
 
     @Override
@@ -125,6 +131,9 @@ final class ReplaySession implements SpecChecker.Session {
                 tooManyStates = undecided.cause() != Miss.Cause.OTHER;
                 return undecided.verdict();
             }
+            if (outcome instanceof TraceSearch.Explained) {
+                changes.add(event, only(before), only(search.states()));
+            }
             if (assignment.independence() != null && EventReader.isDetailed(event)) {
                 assignment.independence().revoke();
             }
@@ -148,6 +157,26 @@ final class ReplaySession implements SpecChecker.Session {
             return new Verdict.Unknown("Synod cannot evaluate the specification at event " + event.n() + " ("
                     + event.describe() + "): " + Evaluation.message(e), List.of());
         }
+    }
+
+    /** Returns the state that explains the trace; null if there may be several. */
+    private State only(ReducedStates states) {
+        return states.plain() && states.states().size() == 1 && search.hasAllStates() ? states.states().get(0) : null;
+    }
+
+    /** Returns what lies behind the false guard, if a session has just rejected an event for one. */
+    static Cause cause(SpecChecker.Session session, Verdict verdict) {
+        if (!(verdict instanceof Verdict.Diverged diverged) || diverged.divergence() == null) {
+            return Cause.NONE;
+        }
+        SpecChecker.Session part = session instanceof SeparateSession parts ? parts.sessionOf(diverged.divergence().event()) : session;
+        if (!(part instanceof ReplaySession replay) || replay.closest == null || replay.closest.guard() == null) {
+            return Cause.NONE;
+        }
+        // Hidden steps, and the steps of an unfinished line, lead to other states than the one before the event.
+        boolean isPlain = replay.header.hidden().isEmpty() && replay.optional == null && diverged.divergence().candidates() == 1;
+        return GuardCauses.of(replay.specification.evaluator(), replay.closest.guard(),
+                isPlain ? replay.only(replay.search.states()) : null, replay.changes);
     }
 
     private void noteOptional(TraceEvent event, long line) {

@@ -36,6 +36,7 @@ class QuorumExplanationTest {
             5 | \\E Q \\in Quorum : Q \\subseteq {m.from : m \\in Heard(Q, b)} | Q = { & "c"} \\subseteq {"c"} is false
             5 | \\E m \\in sent : m.bal > top /\\ m.bal = b | 5 > 6 is false
             5 | ~ \\E m \\in sent : m.bal = b | is true for m = [ & val
+            5 | \\E Q \\in Quorum : \\A p \\in Q : ~ Covers({"c"}, top - 1) | is true & with top - 1 = 5
             5 | \\E m \\in {} : m = b | {} is empty
             """)
     void theReasonHasTheCandidateAndTheComparison(int ballot, String guard, String expected) {

@@ -12,7 +12,6 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Level;
-import dev.synod.spec.resolved.Position;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -77,7 +76,7 @@ final class ClosestCandidate {
         } else if (expr instanceof Expr.Bind bind && bind.binder() == Binder.FOR_ALL) {
             inside = every(bind, formula.context());
         } else {
-            inside = meaning(formula).map(this::of);
+            inside = descent.meaning(formula).map(this::of);
         }
         return inside.orElseGet(() -> new Way(share(formula), List.of(), List.of(), formula));
     }
@@ -88,7 +87,7 @@ final class ClosestCandidate {
             return instances(bind, formula.context()).stream().filter(this::isTrue).findFirst()
                     .map(instance -> values(bind, instance));
         }
-        return meaning(formula).flatMap(this::witness);
+        return descent.meaning(formula).flatMap(this::witness);
     }
 
     /**
@@ -141,7 +140,7 @@ final class ClosestCandidate {
     /** Returns the {@code {x \in S : P}} that a set stands for. */
     private Optional<Item> filter(Item set) {
         return set.expr() instanceof Expr.Bind bind && bind.binder() == Binder.FILTER ? Optional.of(set)
-                : meaning(set).flatMap(this::filter);
+                : descent.meaning(set).flatMap(this::filter);
     }
 
     private Optional<Way> every(Expr.Bind bind, Context context) {
@@ -169,18 +168,9 @@ final class ClosestCandidate {
         List<Item> all = new ArrayList<>();
         descent.instances(bind, 0, context, instance -> {
             all.add(instance);
-            return all.size() < MOST_EVALUATIONS ? Optional.empty() : Optional.of(new Culprit("", Position.NONE, ""));
+            return all.size() < MOST_EVALUATIONS ? Optional.empty() : Descent.STOP;
         });
         return all;
-    }
-
-    private Optional<Item> meaning(Item formula) {
-        List<Item> found = new ArrayList<>();
-        descent.meaning(formula, part -> {
-            found.add(part);
-            return Optional.empty();
-        });
-        return found.stream().findFirst();
     }
 
     private static String values(Expr.Bind bind, Item instance) {

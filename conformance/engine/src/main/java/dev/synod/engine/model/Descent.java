@@ -15,6 +15,7 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.NextRelation.Exists;
+import dev.synod.spec.resolved.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 /** The moves from a formula to its parts that the searches for a {@link Culprit} share, in one state or step. */
 @NullMarked
 record Descent(Evaluator evaluator, State from, State to) {
+    /** Ends a search that only collects. */
+    static final Optional<Culprit> STOP = Optional.of(new Culprit("", Position.NONE, ""));
+
     private static final int MOST_SORTED = 2_000;
 
     /** Looks for the culprit in a part. */
@@ -78,6 +82,16 @@ record Descent(Evaluator evaluator, State from, State to) {
         }
         List<Expr> parts = expr.parts();
         return expr.is(Builtin.IF) ? arm(parts.subList(0, 1), parts.subList(1, 2), parts.get(2), context, search) : Optional.empty();
+    }
+
+    /** Returns what such an expression stands for. */
+    Optional<Item> meaning(Item item) {
+        List<Item> found = new ArrayList<>();
+        meaning(item, part -> {
+            found.add(part);
+            return Optional.empty();
+        });
+        return found.stream().findFirst();
     }
 
     /** Searches an operator that was passed as an argument. Its parameters get values, which an action could not prime. */

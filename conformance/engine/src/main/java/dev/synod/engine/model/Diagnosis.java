@@ -17,6 +17,7 @@ import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.difference.DifferenceText;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.NextRelation.Exists;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol.Bound;
@@ -45,8 +46,11 @@ public final class Diagnosis {
     private final Wording wording;
     /** The arms of IF and CASE in which conjuncts stand. */
     private final IdentityHashMap<Item, Arm> arms = new IdentityHashMap<>();
+    /** The outermost definitions without primes through which conjuncts were reached. */
+    private final IdentityHashMap<Item, Definition> rules = new IdentityHashMap<>();
     /** The sets from which the closest candidates of the last conjunct were taken, with their values. */
     private final List<Map.Entry<String, String>> setsRead = new ArrayList<>();
+    private @Nullable Item described;
 
     /** The sentences that depend on where the demanded next state comes from. */
     public interface Wording {
@@ -109,6 +113,9 @@ public final class Diagnosis {
                     : new Arm(() -> source.text(guard) + " is true", List.of(new Item(guard, context))));
         } else if (operator != null && operator.kind() == Definition.Kind.OPERATOR && !operator.source().builtIn()) {
             flatten(operator.body(), context.enter((Expr.Call) node), from, given, conjuncts);
+            if (node.level().atMost(Level.STATE)) {
+                conjuncts.subList(first, conjuncts.size()).forEach(item -> rules.put(item, operator));
+            }
         } else {
             conjuncts.add(new Item(node, context));
         }
@@ -161,8 +168,18 @@ public final class Diagnosis {
      * A false conjunct.
      *
      * @param operands the values of its parts, each with its text
+     * @param guard    the conjunct itself; null if the obstacle is no formula
      */
-    public record Described(String text, Position position, String reason, List<Map.Entry<String, String>> operands) {}
+    public record Described(String text, Position position, String reason, List<Map.Entry<String, String>> operands,
+            @Nullable Guard guard) {
+        /** Describes what is no formula. */
+        public Described(String text, Position position, String reason, List<Map.Entry<String, String>> operands) {
+            this(text, position, reason, operands, null);
+        }
+    }
+
+    /** A conjunct, with the definition that names it in its action; null if it stands there itself. */
+    public record Guard(Item formula, @Nullable Definition rule) {}
 
     /**
      * The next state as far as it is known.
@@ -177,17 +194,19 @@ public final class Diagnosis {
         String text = source.text(item.expr());
         Position location = item.expr().position();
         setsRead.clear();
+        described = item;
         String reason = reason(item, from, to);
         List<Map.Entry<String, String>> operands = Stream.concat(operands(item, from, to.reached()).stream(), setsRead.stream())
                 .distinct().toList();
+        Guard guard = new Guard(item, rules.get(item));
         Arm arm = arms.get(item);
         if (arm == null) {
-            return new Described(text, location, reason, operands);
+            return new Described(text, location, reason, operands, guard);
         }
         List<Map.Entry<String, String>> all = Stream.concat(
                 arm.conditions().stream().flatMap(condition -> operands(condition, from, to.reached()).stream()),
                 operands.stream()).distinct().toList();
-        return new Described(text, location, reason + "; it counts since " + arm.why().get(), all);
+        return new Described(text, location, reason + "; it counts since " + arm.why().get(), all, guard);
     }
 
     private String reason(Item item, State from, Step to) {
@@ -214,6 +233,7 @@ public final class Diagnosis {
             return source.text(args.get(0)) + " is true, but " + reason(new Item(args.get(1), context), from, to);
         }
         return node.is(Builtin.NOT) ? source.text(args.get(0)) + " is true" + witness(new Item(args.get(0), context), from, to)
+                + (item.equals(described) ? "" : arguments(args.get(0), context, from, to))
                 : closest(item, from, to).orElseGet(() -> relation(node, context, from, to.reached()));
     }
 
@@ -252,6 +272,20 @@ public final class Diagnosis {
         } catch (LimitException e) {
             return "";
         }
+    }
+
+    /** Gives the values of an operator's arguments, which a quantifier around it keeps out of the operands. */
+    private String arguments(Expr formula, Context context, State from, Step to) {
+        List<String> values = new ArrayList<>();
+        boolean hasValues = formula instanceof Expr.Call || formula instanceof Expr.Op && !formula.is(Builtin.AND)
+                && !formula.is(Builtin.OR) && !formula.is(Builtin.ENABLED);
+        for (Expr argument : hasValues ? formula.parts() : List.<Expr>of()) {
+            if (!(argument instanceof Expr.Lambda) && value(argument, context, from, to.reached()) instanceof Value value
+                    && shown(value).length() <= LONGEST_SET && !shown(value).equals(source.text(argument))) {
+                values.add(source.text(argument) + " = " + shown(value));
+            }
+        }
+        return values.isEmpty() ? "" : ", with " + String.join(" and ", values);
     }
 
     /** Returns the variable whose next value an expression is, also through parameters; null if it is none. */

@@ -120,7 +120,8 @@ public final class Obstacles {
     private static Obstacle withChoice(Obstacle found, @Nullable Position choice) {
         Described cause = found.cause();
         return choice == null ? found : found.with(new Described(cause.text(), cause.position(),
-                cause.reason() + "; the choice at " + choice + " has several candidates, and TLC's is assumed", cause.operands()));
+                cause.reason() + "; the choice at " + choice + " has several candidates, and TLC's is assumed", cause.operands(),
+                cause.guard()));
     }
 
     private final class Furthest implements Binding.Visitor {

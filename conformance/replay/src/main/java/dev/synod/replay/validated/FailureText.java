@@ -1,5 +1,6 @@
 package dev.synod.replay.validated;
 
+import dev.synod.replay.engine.explanation.Cause;
 import dev.synod.replay.result.Attempt;
 import dev.synod.replay.result.Divergence;
 import dev.synod.replay.result.Operand;
@@ -29,16 +30,17 @@ final class FailureText {
     private static final int MAX_OTHERS = 5;
     private static final int MAX_ENABLED = 6;
     private static final int REASON_LINES = 8;
+    private static final int RULE_LINES = 3;
 
     private final List<String> lines = new ArrayList<>();
     private boolean shortened;
 
     private FailureText() {}
 
-    static List<String> of(String trace, Divergence divergence) {
+    static List<String> of(String trace, Divergence divergence, Cause cause) {
         FailureText text = new FailureText();
         text.lines.add(trace + ":" + divergence.line() + ": the trace leaves the specification");
-        text.closest(divergence.event(), divergence.closest());
+        text.closest(divergence.event(), divergence.closest(), cause);
         text.others(divergence);
         text.enabled(divergence);
         return text.finished();
@@ -61,18 +63,37 @@ final class FailureText {
         return lines;
     }
 
-    private void closest(TraceEvent event, Attempt attempt) {
+    private void closest(TraceEvent event, Attempt attempt, Cause cause) {
         wrap("event", who(event) + event.describe(), 2);
         if (!event.state().isEmpty()) {
             list("logged", List.of(state(event.state())));
         }
         list("action", List.of(attempt.action() + bindings(attempt.bindings())));
+        if (!cause.rule().isEmpty()) {
+            wrap("rule", cause.rule(), RULE_LINES);
+        }
         wrap("false", attempt.conjunct(), 2);
         wrap("", attempt.reason(), REASON_LINES);
         lines.add(Rows.row("at", place(attempt.location())));
         List<String> operands = operands(attempt.operands());
         list("where", attempt.differences().isEmpty() ? operands : fitting(operands));
+        list("cause", facts(cause, operands));
         list("step", fitting(attempt.differences().stream().limit(MAX_DIFFERENCES).map(FailureText::step).toList()));
+    }
+
+    /** Leaves out what is too long, and what only repeats an operand. */
+    private static List<String> facts(Cause cause, List<String> operands) {
+        List<String> facts = new ArrayList<>();
+        for (Cause.Fact fact : cause.facts()) {
+            TraceEvent since = fact.since();
+            if (since != null) {
+                String start = fact.text() + " since event " + since.n() + at(since);
+                facts.add(Rows.fits(start + ": " + since.describe()) ? start + ": " + since.describe() : start);
+            } else if (!operands.contains(fact.text())) {
+                facts.add(fact.text());
+            }
+        }
+        return facts.stream().filter(Rows::fits).toList();
     }
 
     private static String step(VariableDifference difference) {

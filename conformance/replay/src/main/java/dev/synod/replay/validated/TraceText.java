@@ -54,7 +54,7 @@ public final class TraceText {
             history.timeline().lines().forEach(line -> lines.add("  " + line));
             lines.add("  rerun     " + again);
         } else if (verdict instanceof Verdict.Diverged diverged) {
-            lines.addAll(FailureText.of(result.trace(), diverged.divergence()));
+            lines.addAll(FailureText.of(result.trace(), diverged.divergence(), trace.cause()));
             lines.add("  rerun     " + again);
         } else if (verdict instanceof Verdict.Violated violated) {
             for (Violation violation : violated.violations()) {

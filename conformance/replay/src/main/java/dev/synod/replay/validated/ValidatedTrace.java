@@ -1,5 +1,6 @@
 package dev.synod.replay.validated;
 
+import dev.synod.replay.engine.explanation.Cause;
 import dev.synod.replay.history.Timeline;
 import dev.synod.replay.result.Attempt;
 import dev.synod.replay.result.Divergence;
@@ -27,9 +28,10 @@ import org.jspecify.annotations.Nullable;
  * @param result the verdict and the counts, without warnings
  * @param file   the file that a finding without a place is about; empty for several logs
  * @param detail what is known of the verdict beyond its released form; null if nothing is
+ * @param cause  what lies behind the false guard of a divergence
  */
 @NullMarked
-public record ValidatedTrace(ReplayResult result, String file, List<Finding> warnings, @Nullable Detail detail) {
+public record ValidatedTrace(ReplayResult result, String file, List<Finding> warnings, @Nullable Detail detail, Cause cause) {
     /** The findings of loading that can lack a place. The released writers give their ids. */
     private static final Set<FindingKind> OF_LOADING = Set.of(FindingKind.IGNORED_VALUE, FindingKind.NOT_HONOURED);
 
@@ -59,7 +61,7 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
 
     /** Returns a result with its warnings. */
     public static ValidatedTrace of(ReplayResult result, List<Finding> warnings) {
-        return new ValidatedTrace(result, result.trace(), warnings, null);
+        return new ValidatedTrace(result, result.trace(), warnings, null, Cause.NONE);
     }
 
     /** Returns the result for a trace that cannot be read. */
@@ -79,13 +81,18 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
 
     /** Returns this with more about its verdict. */
     public ValidatedTrace with(@Nullable Detail more) {
-        return new ValidatedTrace(result, file, warnings, more);
+        return new ValidatedTrace(result, file, warnings, more, cause);
+    }
+
+    /** Returns this with the cause of its divergence. */
+    public ValidatedTrace with(Cause found) {
+        return new ValidatedTrace(result, file, warnings, detail, found);
     }
 
     /** Returns this with another result. Comments stay; another detail only if the verdict does. */
     public ValidatedTrace with(ReplayResult other) {
-        boolean stays = detail instanceof Comments || other.verdict().equals(verdict());
-        return new ValidatedTrace(other, file, warnings, stays ? detail : null);
+        boolean same = other.verdict().equals(verdict());
+        return new ValidatedTrace(other, file, warnings, same || detail instanceof Comments ? detail : null, same ? cause : Cause.NONE);
     }
 
     /** Returns this with another verdict after so many events. */
@@ -100,7 +107,7 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
 
     /** Returns this with one more warning. */
     public ValidatedTrace plus(Finding warning) {
-        return new ValidatedTrace(result, file, Stream.concat(warnings.stream(), Stream.of(warning)).toList(), detail);
+        return new ValidatedTrace(result, file, Stream.concat(warnings.stream(), Stream.of(warning)).toList(), detail, cause);
     }
 
     /** Returns this for events that leave something open, from a log of which some lines were skipped. */

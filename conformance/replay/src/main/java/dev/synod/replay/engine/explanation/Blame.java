@@ -1,26 +1,29 @@
 package dev.synod.replay.engine.explanation;
 
+import dev.synod.engine.model.Diagnosis;
 import dev.synod.engine.model.Plan;
 import dev.synod.replay.result.Divergence;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a known divergence may name, besides the text of the diagnostic.
  *
  * @param plan     the disjunct of the closest attempt
+ * @param guard    its false conjunct; null if it has none
  * @param furthest for an event without an action, explains it again by the attempt that passes the most conjuncts. Stored files of known
  *                 divergences may name that one, and not the action with the nearest effect
  */
 @NullMarked
-public record Blame(Plan plan, Supplier<Optional<Explained>> furthest) {
-    /** A divergence, with the disjunct of its closest attempt. */
-    public record Explained(Plan plan, Divergence divergence) {
+public record Blame(Plan plan, Diagnosis.@Nullable Guard guard, Supplier<Optional<Explained>> furthest) {
+    /** A divergence, with the disjunct and the false conjunct of its closest attempt. */
+    public record Explained(Plan plan, Diagnosis.@Nullable Guard guard, Divergence divergence) {
     }
 
     /** Returns the blame for an event that has only one explanation. */
     public static Blame of(Plan plan) {
-        return new Blame(plan, Optional::empty);
+        return new Blame(plan, null, Optional::empty);
     }
 }

@@ -115,7 +115,8 @@ public final class Explainer {
     private Divergence closest(DecodedEvent decoded, ReducedStates states, long line) {
         boolean onlyEffect = decoded.event().action() == null && !decoded.event().state().isEmpty();
         Blame.Explained explained = ranked(decoded, states, line, onlyEffect);
-        closest.accept(new Blame(explained.plan(), () -> onlyEffect ? furthest(decoded, states, line) : Optional.empty()));
+        closest.accept(new Blame(explained.plan(), explained.guard(),
+                () -> onlyEffect ? furthest(decoded, states, line) : Optional.empty()));
         return explained.divergence();
     }
 
@@ -152,7 +153,8 @@ public final class Explainer {
         List<Attempt> attempts = new ArrayList<>(found.keySet());
         attempts.sort(Comparator.comparing(attempt -> found.get(attempt).obstacle(), order));
         Plan first = attempts.isEmpty() ? specification.stuttering() : found.get(attempts.get(0)).plan();
-        return new Blame.Explained(first, divergence(decoded.event(), decoded.node(), attempts, states, line));
+        Diagnosis.Guard guard = attempts.isEmpty() ? null : found.get(attempts.get(0)).obstacle().cause().guard();
+        return new Blame.Explained(first, guard, divergence(decoded.event(), decoded.node(), attempts, states, line));
     }
 
     /** Explains that the event has the name of an operator that is no disjunct of the next-state relation. */
