@@ -121,7 +121,7 @@ public class SpecFolders {
                 return module;
             }
         }
-        return HistorySpecs.find(spec).or(() -> last.get().flatMap(folder -> new SpecFolders(List.of(folder)).find(spec)));
+        return BuiltInSpecs.find(spec).or(() -> last.get().flatMap(folder -> new SpecFolders(List.of(folder)).find(spec)));
     }
 
     /**

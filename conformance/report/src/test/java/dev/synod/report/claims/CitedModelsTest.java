@@ -39,7 +39,8 @@ class CitedModelsTest {
     private static final Path SPECS = Path.of("../../specs");
 
     @ParameterizedTest
-    @ValueSource(strings = {"paxos/synod", "paxos/paxos", "paxos/multi-paxos", "paxos/voting", "paxos/linearizable-map",
+    @ValueSource(strings = {"paxos/synod", "paxos/paxos", "paxos/multi-paxos", "paxos/voting", "paxos/any-paxos",
+        "paxos/linearizable-map",
         "byzantine/pbft", "byzantine/zyzzyva"})
     void everyActionOccursInAQuickModelThatPasses(String folder) throws IOException {
         Set<String> occurred = new HashSet<>();
