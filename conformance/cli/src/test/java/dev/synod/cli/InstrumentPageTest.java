@@ -8,16 +8,10 @@ import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.FileAppender;
-import dev.synod.trace.Tracer;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,24 +30,9 @@ class InstrumentPageTest {
     @BeforeEach
     void takeTheListing() throws IOException {
         assertThat(Listing.write(Files.readString(PAGE) + Files.readString(PROOF) + Files.readString(MAPPINGS), folder))
-                .containsExactly("specs/OwnPaxos.tla", "OwnPaxos.java", "specs/commit/TwoPhase.tla",
+                .containsExactly("src/main/java/Replica.java", "src/test/java/Adapter.java", "src/test/java/ReplicaTest.java", "run.ndjson",
+                        "specs/commit/TwoPhase.tla",
                         "specs/commit/TwoPhase_proof.tla", "slf4j.mapping.json");
-    }
-
-    private String run(String file, String... arguments) throws Exception {
-        Path tracer = Path.of(Tracer.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        File output = folder.resolve("output").toFile();
-        Process program = new ProcessBuilder(Stream.concat(
-                Stream.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-cp",
-                        tracer.toString(), file), Stream.of(arguments)).toList())
-                .directory(folder.toFile()).redirectErrorStream(true).redirectOutput(output).start();
-        try {
-            assertThat(program.waitFor(10, TimeUnit.MINUTES)).isTrue();
-        } finally {
-            program.destroyForcibly();
-        }
-        assertThat(program.exitValue()).as(Files.readString(output.toPath())).isZero();
-        return Files.readString(output.toPath()).strip();
     }
 
     private String replay(int status) {
@@ -100,24 +79,10 @@ class InstrumentPageTest {
                 .filter(line -> !line.contains("=")).map(String::strip)).hasSize(4).allMatch(refuted::contains);
     }
 
-    @Tag("sweep")
     @Test
-    void thePaxosObeysItsSpecificationUntilItGetsABug() throws Exception {
-        String page = Files.readString(PAGE);
-        Path program = folder.resolve("OwnPaxos.java");
-        String correct = Files.readString(program);
-        run("OwnPaxos.java");
-        assertThat(replay(0)).contains("run.ndjson: ok, 16 events");
-
-        List<MatchResult> bugs = Pattern.compile("Replace `(.*?)` with `(.*?)`[^:]*:\\R\\R((?:    .*\\R)+)")
-                .matcher(page).results().toList();
-        assertThat(bugs).hasSize(2);
-        for (MatchResult bug : bugs) {
-            Files.writeString(program, correct.replace(bug.group(1), bug.group(2)));
-            run("OwnPaxos.java");
-            String printed = replay(1).replaceAll("\\s+", " ");
-            assertThat(bug.group(3).lines()).allSatisfy(line -> assertThat(printed).contains(line.strip().replaceAll("\\s+", " ")));
-        }
+    void aLogOfAnyPaxosIsRejectedAsShown() throws IOException {
+        assertThat(replay(1)).contains(Files.readString(PAGE).lines().dropWhile(line -> !line.equals("$ synod replay run.ndjson"))
+                .skip(1).findFirst().orElseThrow());
     }
 
     @Test

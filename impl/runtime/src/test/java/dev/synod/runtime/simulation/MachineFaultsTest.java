@@ -99,7 +99,8 @@ class MachineFaultsTest {
         }
 
         @Override
-        public Policy<Beating.Beats> policy(String name, Machine<Beating.Beats, Beating.Part> machine, Options options) {
+        public Policy<Beating.Beats> policy(String name, Machine<Beating.Beats, Beating.Part> machine,
+                Options options) {
             return new Policy<>() {
                 @Override
                 public void start(Turn<Beating.Beats> turn) {
@@ -174,7 +175,8 @@ class MachineFaultsTest {
         Set<Bug> revealed = EnumSet.noneOf(Bug.class);
         for (long seed = 1; seed <= 3; seed++) {
             Observer observer = new Observer(revealed);
-            Simulation.of(new Provider(network)).faults(FaultPlan.parse(faults)).seed(seed).steps(3_000).run(observer::see);
+            Simulation.of(new Provider(network)).faults(FaultPlan.parse(faults)).seed(seed).steps(3_000)
+                    .run(observer::see);
             observer.end();
         }
         return revealed;

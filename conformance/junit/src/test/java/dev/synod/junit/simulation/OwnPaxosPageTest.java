@@ -1,0 +1,146 @@
+package dev.synod.junit.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compiles the Multi-Paxos of the tutorial as it stands there, and checks it with and without seeded bugs. */
+@Tag("sweep")
+class OwnPaxosPageTest {
+    private static final Path PAGE = Path.of("../docs/your-own-paxos.md");
+    private static final Pattern LISTING =
+            Pattern.compile("(?ms)^`src/\\w+/java/(\\w+\\.java)`\\R\\R```java\\R(.*?)^```$");
+    private static final String VOTE = "disk.votes.put(m.slot(), new Vote(m.ballot(), m.value()));";
+    private static final String REPLY = "network.accept(from, new Accepted(m.ballot(), m.slot(), m.value()));";
+
+    @TempDir
+    Path folder;
+
+    /** A change of the replica, the rule that must reject it, and the deciding value that the diagnostic must show. */
+    record Bug(String name, String correct, String wrong, String rule, String shows) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    static Stream<Bug> bugs() {
+        String promise = "cause +promised\\[\"n.\"\\] = <<\\d+, \\d>> since event \\d+ at n.: ";
+        String otherValue = "cause +\\[.*val \\|-> .*\\] \\\\in proposals since event \\d+ at n.: Propose";
+        String missingVote = "\\[.*node \\|-> .*\\] \\\\notin votes";
+        return Stream.of(
+                new Bug("promises any ballot", "Prepare m && !m.ballot().below(disk.promised)", "Prepare m",
+                        "PromiseRises", promise),
+                new Bug("votes in any ballot", "Propose m && !m.ballot().below(disk.promised)", "Propose m",
+                        "VoteKeepsPromise", promise),
+                new Bug("a vote is no promise", "disk.promised = m.ballot(); " + VOTE, VOTE,
+                        "(VoteKeepsPromise|DiskKeepsPromise|PromiseRises)", promise + "Accept"),
+                new Bug("forgets its promise", "this.disk = disk;",
+                        "this.disk = disk; disk.promised = new Ballot(0, 0);",
+                        "(VoteKeepsPromise|DiskKeepsPromise|PromiseRises)", promise),
+                new Bug("replies before it writes", VOTE + " " + REPLY, REPLY + VOTE,
+                        "DiskKeepsVotes", "\\\\in votes since event \\d+ at n.: Accept"),
+                new Bug("takes the lowest vote", "? y : x", "? x : y", "NoOtherValueCanWin", otherValue),
+                new Bug("reports no votes", "new TreeMap<>(disk.votes)", "Map.of()", "NoOtherValueCanWin", otherValue),
+                new Bug("counts old promises", "promises.clear();", "",
+                        "(QuorumHasPromised|NoOtherValueCanWin)", "promised\\[\"n.\"\\] = <<"),
+                new Bug("counts a duplicate", "nodes.add(from) &&", "nodes.add(from + size * nodes.size()) &&",
+                        "ValueIsChosen", missingVote),
+                new Bug("uses a slot twice", "nextSlot++, command", "nextSlot, command",
+                        "OneValueInABallot", otherValue),
+                new Bug("applies out of order", "decided.put(m.slot(), m.value());",
+                        "decided.put(m.slot(), m.value()); nextToApply = Math.max(nextToApply, m.slot());",
+                        "AppliesInOrder", "applied\\[(a|\"n.\")\\] = -?\\d+"));
+    }
+
+    private void withCluster(int size, UnaryOperator<String> change, Consumer<SimulationTest<?>> use) throws Exception {
+        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", folder.toString(),
+                "-cp", System.getProperty("java.class.path")));
+        for (MatchResult listing : LISTING.matcher(page()).results().toList()) {
+            String text = listing.group(1).equals("Replica.java") ? change.apply(listing.group(2)) : listing.group(2);
+            arguments.add(Files.writeString(folder.resolve(listing.group(1)), text).toString());
+        }
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
+                .isZero();
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
+            Method cluster = loader.loadClass("ReplicaTest").getDeclaredMethod("cluster", int.class);
+            cluster.setAccessible(true);
+            try (SimulationTest<?> test = (SimulationTest<?>) cluster.invoke(null, size)) {
+                use.accept(test);
+            }
+        }
+    }
+
+    private static String page() throws IOException {
+        return Files.readString(PAGE);
+    }
+
+    private static String oneLine(String text) {
+        return text.strip().replaceAll("\\s+", " ");
+    }
+
+    private static UnaryOperator<String> replacing(String correct, String wrong) {
+        return source -> {
+            assertThat(oneLine(source)).containsOnlyOnce(correct);
+            return oneLine(source).replace(correct, wrong);
+        };
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void correctRunsAreAccepted(int size) throws Exception {
+        withCluster(size, UnaryOperator.identity(), test -> assertThat(test.check(1, 50).steps()).isGreaterThan(5_000));
+    }
+
+    @Tag("deep")
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void allRunsOfThePageAreAccepted(int size) throws Exception {
+        String page = page();
+        withCluster(size, UnaryOperator.identity(), test -> {
+            String result = test.check(1, 500).toString();
+            System.out.println(size + " nodes, " + result);
+            assertThat(page).contains(size == 3 ? result : "test.check(1, 500)");
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("bugs")
+    void aSeededBugIsRejectedWithItsDecidingValue(Bug bug) throws Exception {
+        withCluster(3, replacing(bug.correct(), bug.wrong()), test ->
+                assertThat(test.search(1, 500).finding().orElseThrow().details())
+                        .containsPattern("rule +" + bug.rule() + ": ").containsPattern(bug.shows()));
+    }
+
+    @Test
+    void theBugOfThePageFailsAsShownAndOnlyWithCrashesAfterSends() throws Exception {
+        List<String> shown = page().lines().dropWhile(line -> !line.equals("```text")).skip(1)
+                .takeWhile(line -> !line.equals("```")).map(OwnPaxosPageTest::oneLine).toList();
+        withCluster(3, replacing(VOTE + " " + REPLY, REPLY + VOTE), test -> {
+            assertThat(shown).isNotEmpty();
+            assertThat(oneLine(catchThrowable(() -> test.check(1, 500)).getMessage())).containsSubsequence(shown);
+            assertThat(test.crashAfterSend(0).search(1, 50).finding()).isEmpty();
+        });
+    }
+}
