@@ -32,7 +32,7 @@ final class Alternatives {
 
     /** Compiles a quantifier, given what compiles its body in a scope. */
     static Step of(Unit unit, Expr.Bind bind, Scope scope, Mode mode, boolean ordered, Function<Scope, Step> body) {
-        Term[] sets = unit.sets(bind, scope, mode);
+        Term[] sets = Lookups.sets(unit, bind, scope, mode);
         Pattern[] patterns = unit.patterns(bind, scope);
         int last = sets.length - 1;
         Step asWritten = body.apply(patterns[last].scope());

@@ -9,7 +9,6 @@ import dev.synod.engine.trace.TableProxy;
 import dev.synod.engine.trace.Untraceable;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atoms;
-import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.DeepRecursion;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
@@ -73,7 +72,7 @@ final class Binders {
                 }
                 yield bind.binder() == Binder.CHOOSE
                         ? f -> Choosing.choose(f, SetValue.cast(set.eval(f)), pattern, body, bind.position(), atoms)
-                        : filter(range.symbols().get(0).name(), set, pattern, body);
+                        : FilterTerm.of(range.symbols().get(0).name(), set, pattern, body);
             }
             case TEMPORAL_EXISTS, TEMPORAL_FOR_ALL -> Term.failing("a temporal formula has no value in a state or step", bind.position());
         };
@@ -84,7 +83,7 @@ final class Binders {
         if (bind.ranges().size() == 1 || unit.probes != null) {
             return quantifier(bind, 0, scope, scope, mode, inner);
         }
-        Term[] sets = unit.sets(bind, scope, mode);
+        Term[] sets = Lookups.sets(unit, bind, scope, mode);
         if (!unit.traced) {
             int setSlots = unit.allocate(sets.length);
             Pattern[] patterns = unit.patterns(bind, scope);
@@ -152,23 +151,7 @@ final class Binders {
     private static TracedTerms.Lazy tracedFilter(String name, Term narrowed, Pattern pattern, Term body) {
         return f -> {
             Value some = narrowed.peek(f);
-            return some instanceof SetProxy ? some : filter(name, new Term.Fixed(some), pattern, body).eval(f);
-        };
-    }
-
-    static Term filter(String name, Term set, Pattern pattern, Term body) {
-        return f -> {
-            SetValue base = SetValue.cast(set.eval(f));
-            if (Sets.staysLazy(base)) {
-                Frame made = f.snapshot();
-                return Sets.filtered(base, name, element ->
-                        BoolValue.truth(made.evaluateCopy(g -> pattern.bind(g, element), body, pattern.slot())));
-            }
-            return Sets.collect(base, element -> {
-                f.watch.tick();
-                pattern.bind(f, element);
-                return body.test(f);
-            });
+            return some instanceof SetProxy ? some : FilterTerm.of(name, new Term.Fixed(some), pattern, body).eval(f);
         };
     }
 
@@ -186,7 +169,7 @@ final class Binders {
     }
 
     private BiConsumer<Frame, Consumer<Value>> images(Expr.Bind bind, Scope scope, Mode mode) {
-        Term[] sets = unit.sets(bind, scope, mode);
+        Term[] sets = Lookups.sets(unit, bind, scope, mode);
         Pattern[] patterns = unit.patterns(bind, scope);
         Term body = unit.term(bind.body(), patterns[patterns.length - 1].scope(), mode);
         return (f, images) -> {

@@ -49,6 +49,11 @@ final class Lookups {
         stopsEarly = bind.binder() == Binder.FOR_ALL || (bind.binder() == Binder.EXISTS && isPredicate);
     }
 
+    /** Compiles the sets of all of a binder's ranges. */
+    static Term[] sets(Unit unit, Expr.Bind bind, Scope scope, Mode mode) {
+        return bind.ranges().stream().map(range -> set(unit, bind, range, scope, mode)).toArray(Term[]::new);
+    }
+
     /** Compiles the set of one of a binder's ranges. */
     static Term set(Unit unit, Expr.Bind bind, Expr.Range range, Scope scope, Mode mode) {
         Expr set = range.set();
@@ -76,7 +81,7 @@ final class Lookups {
         }
         Term some = narrowed(base, Stream.concat(wanted(filter, range).stream(), wanted.stream()).toList());
         Pattern pattern = unit.pattern(range.symbols(), range.tuple(), scope);
-        return Binders.filter(range.symbols().get(0).name(), some, pattern,
+        return FilterTerm.of(range.symbols().get(0).name(), some, pattern,
                 unit.term(filter.body(), pattern.scope(), mode));
     }
 

@@ -234,7 +234,7 @@ abstract class Unit {
 
     /** Compiles the sets of all ranges. */
     final Term[] sets(Expr.Bind bind, Scope scope, Mode mode) {
-        return bind.ranges().stream().map(range -> Lookups.set(this, bind, range, scope, mode)).toArray(Term[]::new);
+        return bind.ranges().stream().map(range -> set(range, bind.position(), scope, mode)).toArray(Term[]::new);
     }
 
     /** Compiles the set of a range. */
