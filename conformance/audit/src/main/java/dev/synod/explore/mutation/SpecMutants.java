@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -121,7 +122,14 @@ public final class SpecMutants {
         List<Path> shared = SharedModules.library(module, library);
         SpecMutants mutants = new SpecMutants(module, shared, foreign);
         mutants.collect();
-        return mutants.parsing(earlier);
+        return mutants.accepted(edited -> mutants.parses(edited, earlier));
+    }
+
+    /** Returns the same mutants and those that do not parse, for a caller that needs only a few. */
+    static List<SpecMutant> unparsed(Path module) {
+        SpecMutants mutants = new SpecMutants(module, SharedModules.library(module, List.of()), List.of());
+        mutants.collect();
+        return mutants.accepted(edited -> true);
     }
 
     /** Returns the edits of the definitions that a model's behaviour uses, in any module that is not foreign. They may not parse. */
@@ -409,7 +417,7 @@ public final class SpecMutants {
         return source.line(formula.position());
     }
 
-    private List<SpecMutant> parsing(EarlierFindings earlier) {
+    private List<SpecMutant> accepted(Predicate<Path> test) {
         List<SpecMutant> mutants = new ArrayList<>();
         Map<String, Integer> seen = new HashMap<>();
         List<Edit> inOrder = new ArrayList<>(edits.values());
@@ -426,7 +434,7 @@ public final class SpecMutants {
                 OutputFile.copy(module, own);
                 Path copy = folder.resolve(edit.module().file().getFileName());
                 OutputFile.writeString(copy, edit.text());
-                if (parses(own, earlier)) {
+                if (test.test(own)) {
                     mutants.add(new SpecMutant(count == 1 ? key : key + " (" + count + ")", edit.module().file(),
                             edit.module().line(edit.from()), edit.module().column(edit.from()), edit.text()));
                 }

@@ -8,9 +8,8 @@ import dev.synod.engine.search.SearchOptions;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.explore.bytecode.BytecodeMutant;
-import dev.synod.explore.mutation.EarlierFindings;
 import dev.synod.explore.mutation.SpecMutant;
-import dev.synod.explore.mutation.SpecMutants;
+import dev.synod.explore.mutation.UnparsedMutants;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
@@ -136,7 +135,7 @@ class AuditStrengthTest {
     static List<SpecMutant> mutants(String name, int count) {
         Path module = new SpecFolders(List.of(folder.resolve("specs"))).module(Algorithms.named(name).spec());
         Model main = ModelChecks.found(module.getParent(), new Findings()).first().get(0);
-        return drawn(LATER_SEED, SpecMutants.of(module, List.of(), EarlierFindings.none()).stream(), each -> name + each.key())
+        return drawn(LATER_SEED, UnparsedMutants.of(module).stream(), each -> name + each.key())
                 .filter(mutant -> canBeEvaluated(main, mutant)).limit(count).toList();
     }
 
