@@ -11,7 +11,8 @@ import dev.synod.prove.Prover;
 import dev.synod.prove.Suggestion;
 import dev.synod.prove.inference.ExclusionSearch;
 import dev.synod.prove.instance.Walks;
-import dev.synod.prove.language.Outlines;
+import dev.synod.prove.language.ModuleProver;
+import dev.synod.prove.language.ModuleResult;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.reports.Unconfirmed;
@@ -52,8 +53,9 @@ import picocli.CommandLine.Spec;
         description = "Prove safety, refinement and liveness, for any number of processes.",
         footer = {"", "X_proof.tla beside X.tla extends X, defines Invariant as a conjunction, and states theorems: Spec => []P, "
                 + "Spec => [][A]_v, a refinement Spec => Other!Spec, or liveness such as FairSpec => Live. For that, define Live_Rank "
-                + "as what remains to be done. Proved obligations are cached; the module is read and translated each time.", "",
-            "Theorems with proofs in the TLA+ proof language are checked step by step instead."})
+                + "as what remains to be done.", "",
+            "A theorem with steps, DEF or OBVIOUS is checked as it is written. The others are proved automatically. Both kinds may "
+                + "cite any earlier theorem after BY. Proved obligations are cached; the module is read and translated each time."})
 final class ProveCommand implements Callable<Integer> {
     private static final int MOST_REPEATED = 8;
 
@@ -227,31 +229,53 @@ final class ProveCommand implements Callable<Integer> {
 
     private ProofVerdict prove(Prover prover, Path module, PrintWriter out) throws IOException {
         ProofResults.Attempt attempt = new ProofResults(WorkFiles.defaultFolder(specs.named())).begin(module, library);
-        if (ProofChecker.isFor(module, library)) {
-            ProofChecker checker = (kernelOnly ? new ProofChecker().kernelOnly() : new ProofChecker()).within(timeLimit())
-                    .remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs"));
-            ProofSession session = sessions.computeIfAbsent(module, key -> new ProofSession(watch));
-            ProofVerdict verdict = WrittenProofs.check(export == null ? checker : checker.exporting(export), module, library, tlapm,
-                    session, report, out);
-            if (counterexamples != null && verdict != ProofVerdict.PROVED) {
-                notices().println("  warning: --counterexamples writes no trace for a written proof");
-            }
-            attempt.outline(session.outline());
-            attempt.record(recorded(verdict));
-            return verdict;
-        } else if (tlapm != null) {
-            notices().println("  warning: " + tlapm + " is not run, because the module has no written proofs");
-            report.tlapm(false);
-        }
-        if (export != null) {
+        ProofChecker checker = (kernelOnly ? new ProofChecker().kernelOnly() : new ProofChecker()).within(timeLimit())
+                .remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs"));
+        if (export != null && !ProofChecker.isFor(module, library)) {
             out.println("  " + prover.export(module, library, export) + " SMT-LIB scripts written to " + export);
         }
         List<String> reasons = new ArrayList<>();
         ExclusionSearch exclusions = new ExclusionSearch(module, library, invariant, without, timeLimit());
-        InductionResult result = Obligations.prove(prover, module, library, each -> {
-            tell(each, reasons, out);
-            exclude(each, exclusions, out);
-        });
+        ModuleResult result = new ModuleProver(export == null ? checker : checker.exporting(export), prover).prove(module, library,
+                sessions.computeIfAbsent(module, key -> new ProofSession(watch)), WrittenProofs.printer(out), each -> {
+                    tell(each, reasons, out);
+                    exclude(each, exclusions, out);
+                });
+        ProofVerdict verdict = result.theorems().isPresent() ? byTheorems(result, exclusions, out)
+                : byObligations(result.inductions().get(0), module, out);
+        // With these options an induction proves something else than the module states.
+        if (result.inductions().isEmpty()
+                || without.isEmpty() && bounds.isEmpty() && (invariant.equals("Invariant") || verdict == ProofVerdict.PROVED)) {
+            attempt.outline(result.outline());
+            attempt.record(recorded(verdict));
+        }
+        return verdict;
+    }
+
+    private ProofVerdict byTheorems(ModuleResult result, ExclusionSearch exclusions, PrintWriter out) throws IOException {
+        InductionResult automatic = InductionResult.of("",
+                result.inductions().stream().flatMap(each -> each.obligations().stream()).distinct().toList());
+        automatic.obligations().forEach(each -> exclude(each, exclusions, out));
+        if (!result.inductions().isEmpty()) {
+            report.add(automatic);
+            writeCounterexamples(result.module(), automatic);
+        }
+        ProofVerdict verdict = WrittenProofs.conclude(result.theorems().orElseThrow(), result.module(), library, tlapm,
+                result.session(), report, out);
+        if (counterexamples != null && verdict != ProofVerdict.PROVED && automatic.isProved()) {
+            notices().println("  warning: --counterexamples writes no trace for a written proof");
+        }
+        if (export != null && !result.inductions().isEmpty()) {
+            notices().println("  warning: --export-smt leaves out the automatic theorems of a module with written proofs");
+        }
+        return verdict;
+    }
+
+    private ProofVerdict byObligations(InductionResult result, Path module, PrintWriter out) throws IOException {
+        if (tlapm != null) {
+            notices().println("  warning: " + tlapm + " is not run, because the module has no written proofs");
+            report.tlapm(false);
+        }
         report.add(result);
         boolean unconfirmed = result.isUnconfirmed();
         Map<Boolean, List<Finding>> findings = result.findings().stream()
@@ -274,11 +298,6 @@ final class ProveCommand implements Callable<Integer> {
         writeCounterexamples(module, result);
         Stream.concat(findings.get(false).stream(), result.notes().stream()).forEach(note -> out.println("  " + note));
         out.flush();
-        // With these options something else is proved than the module states.
-        if (without.isEmpty() && bounds.isEmpty() && (invariant.equals("Invariant") || result.isProved())) {
-            attempt.outline(Outlines.of(result, module));
-            attempt.record(recorded(verdict(result)));
-        }
         return verdict(result);
     }
 
@@ -339,7 +358,9 @@ final class ProveCommand implements Callable<Integer> {
         report.add(found, reasons, conjectures);
         out.println("  " + found.candidates() + " formulas were tried, and " + found.reached()
                 + " of them hold in the sampled reachable states (seed " + Walks.SEED + ")");
-        if (report.isUnconfirmed() && found.conjuncts().isEmpty()) {
+        if (found.proved() && found.conjuncts().isEmpty() && !found.unchecked().isEmpty()) {
+            out.println("  The theorems Spec => []P " + (report.isUnconfirmed() ? "seem to need" : "need") + " no further conjunct");
+        } else if (report.isUnconfirmed() && found.conjuncts().isEmpty()) {
             out.println("  Nothing seems to be missing");
         } else if (found.conjuncts().isEmpty()) {
             out.println(found.proved() ? "  Nothing is missing: the invariant is inductive and implies the properties"
@@ -357,6 +378,10 @@ final class ProveCommand implements Callable<Integer> {
         }
         reasons.forEach(line -> out.println("  " + line));
         found.unchecked().forEach(theorem -> out.println("  Not checked, because only the form Spec => []P is: " + theorem));
+        if (!found.unchecked().isEmpty()) {
+            out.println("  --suggest infers nothing for a refinement, a step property or liveness. Run without it for a counterexample, "
+                    + "and state what rules that out as a theorem Spec => []P");
+        }
         found.open().ifPresent(step -> {
             out.println("  This counterexample remains" + (conjectures.isEmpty() ? ":" : " without the conjectures:"));
             step.story().forEach(line -> out.println("    " + line));

@@ -4,7 +4,6 @@ import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.language.CheckedLeaf;
 import dev.synod.prove.language.CheckedProof;
 import dev.synod.prove.language.CheckedTheorem;
-import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.language.Tlapm;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.reports.Unconfirmed;
@@ -16,20 +15,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Checks proofs that are written in TLA+'s own proof language, and prints the results. */
+/** Prints the results of a module that has proofs in TLA+'s own proof language. */
 final class WrittenProofs {
     private static final Duration LONGEST = Duration.ofMinutes(30);
 
     private WrittenProofs() {}
 
+    /** Returns a listener that prints the leaves which fail, and how far a long check has come. */
+    static Consumer<CheckedLeaf> printer(PrintWriter out) {
+        return new Progress(out).andThen(leaf -> tell(leaf, out));
+    }
+
     /**
-     * Checks the proofs of a module.
+     * Prints the result of each theorem.
      *
      * @param tlapm the TLA+ proof system's program, whose verdicts are laid beside; null if nobody wants them
      */
-    static ProofVerdict check(ProofChecker checker, Path module, List<Path> library, String tlapm, ProofSession session,
+    static ProofVerdict conclude(CheckedProof proof, Path module, List<Path> library, String tlapm, ProofSession session,
             ProofJson report, PrintWriter out) throws IOException {
-        CheckedProof proof = checker.check(module, library, new Progress(out).andThen(leaf -> tell(leaf, out)), session);
         session.warnings().forEach(warning -> out.println("  warning: " + warning));
         if (session.reused() > 0) {
             out.println("  Failed leaves that are unchanged, and were not tried again: " + session.reused());

@@ -38,11 +38,16 @@ class HowToPagesTest {
 
     @Tag("sweep")
     @Test
-    void theRefinementAndTheLivenessPropertyAreProved() throws IOException {
-        String page = page("proofs.md");
+    void theFirstProofEndsWithARank() throws IOException {
+        String page = page("first-proof.md");
         Listing.write(page, directory);
-        List<String> transcript = firstBlock(page.substring(page.indexOf("## Refinement and liveness")), "console");
-        assertThat(run(transcript.get(0), 0)).containsSubsequence(transcript.subList(1, transcript.size()));
+        Path module = directory.resolve("specs/ends/Ends_proof.tla");
+        List<String> command = List.of("prove", module.toString(), "--library", directory.resolve("specs/commit").toString());
+
+        String proved = CommandRun.of(command).ending(0).lines().filter(line -> line.contains("Proved")).findFirst().orElseThrow();
+        assertThat(page).contains("`" + proved.strip() + "`");
+        Files.writeString(module, Files.readString(module).replace("<<decision = \"none\", ", "<<"));
+        assertThat(CommandRun.of(command).ending(1)).contains("Decide", "neither lowers the rank nor reaches the goal");
     }
 
     @Tag("sweep")

@@ -32,7 +32,7 @@ class InstrumentPageTest {
         assertThat(Listing.write(Files.readString(PAGE) + Files.readString(PROOF) + Files.readString(MAPPINGS), folder))
                 .containsExactly("src/main/java/Replica.java", "src/test/java/Adapter.java", "src/test/java/ReplicaTest.java", "run.ndjson",
                         "specs/commit/TwoPhase.tla",
-                        "specs/commit/TwoPhase_proof.tla", "slf4j.mapping.json");
+                        "specs/commit/TwoPhase_proof.tla", "specs/ends/Ends_proof.tla", "slf4j.mapping.json");
     }
 
     private String replay(int status) {

@@ -82,13 +82,14 @@ class ProveFolderTest {
     }
 
     @Test
-    void aLemmaThatTurnsOffInductionIsNamed() throws IOException {
+    void aWrittenLemmaLeavesTheOtherTheoremsAutomatic() throws IOException {
         module("Steady", """
                 VARIABLE x Invariant == x = 0
                 LEMMA Same == x = x OBVIOUS
                 THEOREM x = 0 /\\ [][x' = x]_x => []Invariant""");
 
-        assertThat(prove(3)).contains("because Same mentions a variable", "[no-induction]");
+        assertThat(prove(0)).contains("Same is proved", "Steady:4 is proved");
+        assertThat(prove(0, "--json")).contains("\"theorems\"", "\"obligations\"");
     }
 
     @ParameterizedTest

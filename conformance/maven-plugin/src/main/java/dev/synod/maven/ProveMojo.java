@@ -1,19 +1,15 @@
 package dev.synod.maven;
 
 import dev.synod.explore.ProofResults;
-import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
 import dev.synod.prove.inference.ExclusionSearch;
-import dev.synod.prove.language.CheckedLeaf;
-import dev.synod.prove.language.CheckedProof;
-import dev.synod.prove.language.CheckedTheorem;
-import dev.synod.prove.language.Outlines;
+import dev.synod.prove.language.ModuleProver;
+import dev.synod.prove.language.ModuleResult;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.modules.ProofFiles;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.reports.Unconfirmed;
-import dev.synod.prove.results.InductionResult;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.ModuleReport;
@@ -104,44 +100,20 @@ public final class ProveMojo extends AbstractModulesMojo {
     }
 
     private ModuleReport prove(Path module, ProofResults.Attempt attempt) throws IOException {
-        Path known = work().resolve("proofs");
-        if (ProofChecker.isFor(module, library(List.of(module)))) {
-            ProofChecker checker = (kernelOnly ? new ProofChecker().kernelOnly() : new ProofChecker()).remembering(known);
-            ProofSession last = new ProofSession();
-            CheckedProof proof = timeLimit().map(checker::within).orElse(checker).check(module, library(List.of(module)), each -> { }, last);
-            last.warnings().forEach(getLog()::warn);
-            attempt.outline(last.outline());
-            List<CheckedLeaf> leaves = proof.theorems().stream().flatMap(t -> t.leaves().stream()).toList();
-            return conclude(module, attempt, proof.verdict(), last.unconfirmed(), leaves.size() + " leaves",
-                    Stream.concat(leaves.stream().flatMap(ProveMojo::lines), proof.theorems().stream().flatMap(ProveMojo::lines)));
-        }
-        Prover prover = (kernelOnly ? new Prover().kernelOnly() : new Prover()).remembering(known);
-        InductionResult result = Obligations.prove(timeLimit().map(prover::within).orElse(prover), module, library(List.of(module)),
-                each -> { });
-        attempt.outline(Outlines.of(result, module));
-        if (result.isProved()) {
-            result.findings().forEach(warning -> getLog().warn(warning.toString()));
-        }
-        ExclusionSearch exclusions = new ExclusionSearch(module, library(List.of(module)), "Invariant", Set.of(),
-                timeLimit().orElse(Duration.ZERO));
-        return conclude(module, attempt, Obligations.released(result).verdict(), result.unconfirmed(), result.proved() + " obligations",
-                Stream.concat(result.obligations().stream().flatMap(o -> exclusions.story(o).stream()),
-                        result.findingsAndNotes().stream()));
+        List<Path> library = library(List.of(module));
+        ProofChecker checker = (kernelOnly ? new ProofChecker().kernelOnly() : new ProofChecker()).remembering(work().resolve("proofs"));
+        ModuleResult result = new ModuleProver(timeLimit().map(checker::within).orElse(checker))
+                .prove(module, library, new ProofSession(), leaf -> { }, obligation -> { });
+        attempt.outline(result.outline());
+        result.warnings().forEach(getLog()::warn);
+        ExclusionSearch exclusions = new ExclusionSearch(module, library, "Invariant", Set.of(), timeLimit().orElse(Duration.ZERO));
+        return conclude(module, attempt, result.verdict(), result.unconfirmed(), result.extent(),
+                result.failures(exclusions::story).stream().flatMap(List::stream));
     }
 
     /** Returns the parts of a proof that the kernel has not confirmed, as the end of a sentence. */
     private static String unconfirmed(List<Finding> parts) {
         return parts.isEmpty() ? "" : "; relies on " + String.join(", ", parts.stream().map(Finding::message).toList());
-    }
-
-    private static Stream<String> lines(CheckedLeaf leaf) {
-        return leaf.standing() == CheckedLeaf.Standing.PROVED ? Stream.of()
-                : Stream.concat(Stream.of(leaf.place() + " " + leaf.step() + " of " + leaf.theorem()), leaf.story().stream());
-    }
-
-    private static Stream<String> lines(CheckedTheorem theorem) {
-        return theorem.upTo().isEmpty() ? Stream.of()
-                : Stream.of(theorem.name() + " relies on unproved statements: " + String.join(", ", theorem.upTo()));
     }
 
     /** Records a verdict, and returns its report. */

@@ -43,6 +43,13 @@ final class CountedSets {
                 .filter(set -> !proves(claim.leaf().showing(Finiteness.finite(set)), each)).map(Term::toString).toList();
     }
 
+    /** Returns those of some constants that the invariant mentions, and of which the kernel does not prove that they are finite. */
+    static List<String> maybeInfinite(InvarianceClaim claim, List<String> constants, Duration each) {
+        return Terms.closedParts(List.of(claim.leaf().expand(claim.invariant())), part -> part.is(Op.CALL) && part.args().isEmpty()
+                && constants.contains(part.toString())).stream().distinct()
+                .filter(set -> !proves(claim.leaf().showing(Finiteness.finite(set)), each)).map(Term::toString).toList();
+    }
+
     /** Returns whether a maximum or minimum is chosen, which the sorted encoding cannot find, and every choice is proved possible. */
     static boolean haveChoices(InvarianceClaim claim, Duration each) {
         List<Occurrence> choices = evaluated(claim, part -> part.is(Op.CHOOSE)).toList();

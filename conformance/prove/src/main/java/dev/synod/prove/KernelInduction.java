@@ -1,6 +1,5 @@
 package dev.synod.prove;
 
-import dev.synod.engine.value.IntValue;
 import dev.synod.prove.counterexamples.Candidate;
 import dev.synod.prove.inference.SampledInduction;
 import dev.synod.prove.instance.ObservedKinds;
@@ -18,20 +17,15 @@ import dev.synod.prove.search.Premise;
 import dev.synod.prove.search.Premise.Role;
 import dev.synod.prove.search.Proposal;
 import dev.synod.prove.solver.Z3Library;
-import dev.synod.spec.Builtin;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
-import dev.synod.spec.resolved.Step;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -107,6 +101,7 @@ final class KernelInduction {
     private void prove(InvarianceClaim claim, @Nullable Path cache, boolean whole, Consumer<Judgement> report) {
         LeafProof proof = new LeafProof(claim.leaf());
         Proposal proposal = Proposal.of(claim.invariant(), induction, invariant).observing(ObservedKinds.of(reached), refuted.keySet());
+        LikelyCauses causes = new LikelyCauses(spec, invariant, claim, proposal.conjuncts(), reached);
         try (InductionSearch search = new InductionSearch(proof, proposal, cache, limit).unfoldingRecursion()) {
             if (reached.isEmpty() && search.isVacuous()) {
                 report.accept(Judgement.unknown("what is assumed is possible", Confirmation.NO_INITIAL_STATE));
@@ -116,7 +111,7 @@ final class KernelInduction {
                 if (proved) {
                     report.accept(proved(premise));
                 } else if (!refuted.containsKey(premise)) {
-                    report.accept(open(premise, whole ? search.openAction(premise) : Optional.empty()));
+                    report.accept(open(premise, whole ? search.openAction(premise) : Optional.empty(), causes));
                 }
                 return whole || proved;
             });
@@ -146,13 +141,10 @@ final class KernelInduction {
         return Judgement.proved(premise.toString(), step(premise), premise.goal(), premise.role() == Role.PROPERTY);
     }
 
-    private Judgement open(Premise premise, Optional<String> action) {
-        String untyped = String.join(", ", untypedNumbers());
+    private Judgement open(Premise premise, Optional<String> action, LikelyCauses causes) {
         String reason = "The kernel found no proof" + action.map(name -> " for " + name).orElse("")
                 + (reached.isEmpty() ? ", and there is no small instance to search for a counterexample. "
-                        : ", and the engine no counterexample. ")
-                + (untyped.isEmpty() ? "State the types of the variables in the invariant, strengthen it, or write the proof in steps"
-                        : "The kernel knows the type of a constant only from an ASSUME: add one for " + untyped);
+                        : ", and the engine no counterexample. ") + causes.of(premise.goal());
         return new Judgement(premise.toString(), action.orElse(step(premise)), premise.goal(), premise.role() == Role.PROPERTY,
                 Status.UNDECIDED, reason, Optional.empty());
     }
@@ -163,22 +155,5 @@ final class KernelInduction {
             case CONSECUTION -> induction.whole();
             case PROPERTY -> "";
         };
-    }
-
-    /** Returns the constants that are numbers in an instance, and that no assumption puts into a set or equates with a value. */
-    private List<String> untypedNumbers() {
-        Set<String> typed = new HashSet<>();
-        for (Step step : spec.statements()) {
-            if (step.claim() instanceof Step.Assume assume) {
-                Exprs.reach(assume.statement(), new HashSet<>(), part -> {
-                    if (part.is(Builtin.IN) || part.is(Builtin.SUBSET_OF) || part.is(Builtin.EQUAL)) {
-                        Exprs.declared(part.parts().get(0)).forEach(constant -> typed.add(constant.name()));
-                    }
-                });
-            }
-        }
-        return reached.stream().limit(1).flatMap(sample -> sample.instance().constants().entrySet().stream())
-                .filter(constant -> constant.getValue() instanceof IntValue && !typed.contains(constant.getKey())).map(Map.Entry::getKey)
-                .toList();
     }
 }

@@ -25,6 +25,22 @@ public final class Obligations {
         return prover.proof(module, library, true, each);
     }
 
+    /**
+     * Proves the theorems of a module from the lemmas that they cite, whose proofs the caller must check.
+     *
+     * @param relative   whether the induction needs a conjunct {@code []P} before a step too, which only the kernel gives it
+     * @param invariance receives the result before the step, refinement and liveness theorems are added to it
+     */
+    public static InductionResult proveAssumingLemmas(Prover prover, FlatModule specification, Path module, List<Path> library,
+            boolean relative, Consumer<InductionResult> invariance) {
+        return prover.proofAssumingLemmas(specification, module, library, relative, invariance);
+    }
+
+    /** Returns the name of the invariant that a prover uses. */
+    public static String invariant(Prover prover) {
+        return prover.invariant();
+    }
+
     /** Does what {@link Prover#refute} does. */
     public static InductionResult refute(Prover prover, Path module, List<Path> library) {
         return prover.refutation(module, library);

@@ -10,6 +10,7 @@ import dev.synod.prove.instance.Kinds;
 import dev.synod.prove.instance.OwnModels;
 import dev.synod.prove.instance.ProofChecks;
 import dev.synod.prove.obligations.ConstantLemmas;
+import dev.synod.prove.obligations.GivenLemmas;
 import dev.synod.prove.obligations.IgnoredModules;
 import dev.synod.prove.obligations.InvarianceClaim;
 import dev.synod.prove.obligations.TemporalTheorems;
@@ -17,6 +18,7 @@ import dev.synod.prove.obligations.induction.FiniteSets;
 import dev.synod.prove.obligations.induction.IgnoredCitations;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
+import dev.synod.prove.ranks.OpenCases;
 import dev.synod.prove.ranks.TemporalProofs;
 import dev.synod.prove.reports.induction.Exporting;
 import dev.synod.prove.results.InductionResult;
@@ -172,7 +174,7 @@ public final class Prover {
         if (!lemmas.isProved()) {
             return lemmas.withRests(List.of()).afterFindings(findings);
         }
-        InductionResult result = prove(specification, module, library, refuting, each);
+        InductionResult result = prove(specification, module, library, refuting, each, induction -> { });
         result = result.withObligations(Stream.concat(lemmas.obligations().stream(), result.obligations().stream()).toList())
                 .plusRests(result.rests().isEmpty() ? List.of() : lemmas.rests());
         List<String> uncited = ConstantLemmas.uncited(specification.resolved());
@@ -187,6 +189,18 @@ public final class Prover {
                 ? OwnModels.failures(specification.resolved(), module, library) : List.of();
         List<String> constants = specification.resolved().constants().stream().map(constant -> constant.name()).toList();
         return result.withConstants(constants).plusRests(ignored).afterFindings(failing).afterFindings(findings);
+    }
+
+    InductionResult proofAssumingLemmas(FlatModule specification, Path module, List<Path> library, boolean relative,
+            Consumer<InductionResult> invariance) {
+        InductionResult result = relative
+                ? byKernel(specification, "a cited invariant has no translation", module, library, each -> { }, invariance)
+                : prove(specification, module, library, true, each -> { }, invariance);
+        return result.afterFindings(IgnoredCitations.of(specification, invariant));
+    }
+
+    String invariant() {
+        return invariant;
     }
 
     private List<Finding> findings(FlatModule specification, Path module, List<Path> library) {
@@ -211,15 +225,15 @@ public final class Prover {
     }
 
     private InductionResult prove(FlatModule specification, Path module, List<Path> library, boolean refuting,
-            Consumer<Judgement> each) {
+            Consumer<Judgement> each, Consumer<InductionResult> invariance) {
         Induction induction = new Induction(specification, invariant, without, sizes);
         try (Proving proof = new Proving(specification, module, library, induction, cache, (int) limit.toMillis(), refuting)) {
             if (proof.obstacle().isPresent()) {
-                return byKernel(specification, proof.obstacle().get(), module, library, each);
+                return byKernel(specification, proof.obstacle().get(), module, library, each, invariance);
             }
             Confirmation confirmation = new Confirmation(induction, invariant, sizes, cache, limit);
             boolean completing = whole && refuting;
-            if (completing && proof.counts()) {
+            if (completing && (proof.counts() || !GivenLemmas.ofInduction(specification.resolved()).isEmpty())) {
                 proof.deferringTo(confirmation);
             }
             proof.choosingBy(confirmation);
@@ -233,8 +247,7 @@ public final class Prover {
             });
             result = completing ? confirmation.completed(result, each) : result;
             if (refuting && isExplaining()) {
-                result = Retesting.explained(result, specification.resolved(), invariant, Kinds.admissible(induction), module,
-                        library, limit);
+                result = explained(result, specification, Kinds.admissible(induction), module, library);
             }
             result = Retesting.consistent(result, induction, module, library, each);
             result = new StepLemmas(induction, limit, cache, kernelOnly).added(result, invariant, each);
@@ -244,12 +257,13 @@ public final class Prover {
             } else if (refuting) {
                 result = confirmation.attempted(result, module, library, each);
             }
+            invariance.accept(result);
             Supplier<InvarianceClaim> claim = kernelOnly ? confirmation::claim : confirmation::typedClaim;
             return temporal(result.provided(proof.inferred(result)), induction, claim, true, module, library, each);
         } catch (UntranslatableException e) {
             String obstacle = e.place() + " " + e.getMessage();
             if (!e.isMistake()) {
-                return byKernel(specification, obstacle, module, library, each);
+                return byKernel(specification, obstacle, module, library, each, invariance);
             }
             Judgement judged = Judgement.unknown("the specification has a translation", obstacle);
             each.accept(judged);
@@ -262,16 +276,25 @@ public final class Prover {
         return whole && sizes.isEmpty() && replaced.isEmpty() && without.isEmpty();
     }
 
+    /** Adds a path to a violation to a failed result, or else its open cases as lemmas. */
+    private InductionResult explained(InductionResult result, FlatModule specification, BiPredicate<String, Value> admissible, Path module,
+            List<Path> library) {
+        InductionResult explained = Retesting.explained(result, specification.resolved(), invariant, admissible, module, library, limit);
+        return result.isProved() || !explained.equals(result) ? explained
+                : result.plusNotes(new OpenCases(specification, invariant).of(result.obligations()));
+    }
+
     private InductionResult byKernel(FlatModule specification, String obstacle, Path module, List<Path> library,
-            Consumer<Judgement> each) {
+            Consumer<Judgement> each, Consumer<InductionResult> invariance) {
         // A new induction has none of the kinds that the failed translation inferred.
         Induction induction = new Induction(specification, invariant, without, sizes);
         InductionResult result = new KernelInduction(induction, invariant, sizes, module, library, limit).prove(obstacle, cache, whole, each);
         if (isExplaining()) {
-            result = Retesting.explained(result, specification.resolved(), invariant, (constant, value) -> true, module, library, limit);
+            result = explained(result, specification, (constant, value) -> true, module, library);
         }
         result = new StepLemmas(induction, limit, cache, true).added(result, invariant, each);
         result = sizes.isEmpty() ? Retesting.tested(result, induction, module, library, each) : result;
+        invariance.accept(result);
         return temporal(result, induction, () -> Confirmation.sized(new Confirmation(induction, invariant, sizes, cache, limit).claim(), sizes),
                 false, module, library, each);
     }

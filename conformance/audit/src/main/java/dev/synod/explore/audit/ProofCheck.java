@@ -8,11 +8,12 @@ import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.language.CheckedLeaf;
-import dev.synod.prove.language.CheckedProof;
-import dev.synod.prove.language.Outlines;
+import dev.synod.prove.language.ModuleProver;
+import dev.synod.prove.language.ModuleResult;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
 import dev.synod.prove.solver.ProofCache;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -112,7 +113,13 @@ final class ProofCheck {
 
     private Result prove(ProofResults.Attempt attempt) throws IOException {
         try {
-            return ProofChecker.isFor(module, library) ? inSteps(attempt) : byInduction(attempt);
+            ModuleResult result = new ModuleProver(new ProofChecker().remembering(cache)).prove(module, library,
+                    new ProofSession(),
+                    leaf -> endIf(leaf.standing() == CheckedLeaf.Standing.WRONG, ModuleResult.lines(leaf)),
+                    obligation -> endIf(obligation.isRefuted(), obligation.story()));
+            attempt.outline(result.outline());
+            result.failures(Judgement::story).stream().limit(1).forEach(failure::addAll);
+            return result(result.verdict(), !result.unconfirmed().isEmpty());
         } catch (CancellationException e) {
             if (!refuted) {
                 throw e;
@@ -121,37 +128,12 @@ final class ProofCheck {
         }
     }
 
-    private Result byInduction(ProofResults.Attempt attempt) throws IOException {
-        InductionResult result = Obligations.prove(new Prover().remembering(cache), module, library, obligation -> {
-            if (obligation.isRefuted()) {
-                refuted = true;
-                failure.addAll(obligation.story());
-                throw new CancellationException();
-            }
-        });
-        attempt.outline(Outlines.of(result, module));
-        result.firstFailure().ifPresent(open -> failure.addAll(open.story()));
-        return result(Obligations.released(result).verdict(), result.isUnconfirmed());
-    }
-
-    private Result inSteps(ProofResults.Attempt attempt) {
-        ProofSession session = new ProofSession();
-        CheckedProof proof = new ProofChecker().remembering(cache).check(module, library, leaf -> {
-            refuted = leaf.standing() == CheckedLeaf.Standing.WRONG;
-            if (refuted || leaf.standing() != CheckedLeaf.Standing.PROVED && failure.isEmpty()) {
-                failure.clear();
-                failure.add(leaf.place() + " " + leaf.step() + " of " + leaf.theorem());
-                failure.addAll(leaf.story());
-            }
-            if (refuted) {
-                throw new CancellationException();
-            }
-        }, session);
-        attempt.outline(session.outline());
-        proof.theorems().stream().filter(theorem -> !theorem.upTo().isEmpty()).limit(failure.isEmpty() ? 1 : 0)
-                .forEach(theorem -> failure.add(theorem.name() + " relies on unproved statements: "
-                        + String.join(", ", theorem.upTo())));
-        return result(proof.verdict(), !session.unconfirmed().isEmpty());
+    private void endIf(boolean isFalse, List<String> report) {
+        if (isFalse) {
+            refuted = true;
+            failure.addAll(report);
+            throw new CancellationException();
+        }
     }
 
     private static Result result(ProofVerdict verdict, boolean unconfirmed) {

@@ -1,6 +1,7 @@
 package dev.synod.course.judge;
 
 import dev.synod.course.lab.Criterion;
+import dev.synod.course.lab.Lab;
 import dev.synod.course.submission.SpecificationProcess;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,11 @@ final class Proves implements Judge {
                 .mapToLong(settings -> settings.number(name, otherwise)).max().orElse(otherwise);
     }
 
+    /** A lab asks for a proof in steps by beginning one in the file that it hands out. */
+    private static boolean asksForSteps(Lab lab, String file) {
+        return Lab.texts(lab.starter()).getOrDefault(file, "").lines().anyMatch(line -> line.strip().startsWith("<1>"));
+    }
+
     private static void judgeAll(Case one, String text) {
         String file = one.settings().text("file", "");
         String spec = one.settings().text("spec", "Spec");
@@ -57,7 +63,7 @@ final class Proves implements Judge {
                 SpecificationProcess process = SpecificationProcess.within(
                         limit(together, "totalSeconds", SpecificationProcess.PROOF_SECONDS))) {
             SpecificationProcess.Claims claims = process.claims(folder.resolve(file), spec, properties,
-                    limit(together, "seconds", SECONDS));
+                    limit(together, "seconds", SECONDS), asksForSteps(one.lab(), file));
             List<String> why = claims.story().stream().limit(LINES).map(folder::withoutItsName).toList();
             for (int i = 0; i < together.size(); i++) {
                 String theorem = spec + (together.get(i).settings().has("implies") ? " " : " => []") + properties.get(i);

@@ -147,7 +147,8 @@ public final class SpecificationHost {
         Path module = Path.of(Wire.text(in));
         ResolvedSpec spec = AllowedModules.check(module, true);
         SubmittedProofs.admit(spec, spec.name());
-        SubmittedProofs.Claims claims = SubmittedProofs.claims(spec, module, Wire.text(in), texts(in), Duration.ofSeconds(in.readInt()));
+        SubmittedProofs.Claims claims = SubmittedProofs.claims(spec, module, Wire.text(in), texts(in), Duration.ofSeconds(in.readInt()),
+                in.readBoolean());
         return Wire.frame(out -> {
             out.writeBoolean(true);
             write(out, List.copyOf(claims.properties()));

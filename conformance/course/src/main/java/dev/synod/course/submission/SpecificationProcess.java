@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * Evaluates specifications of submissions in a process of their own, which is ended when it takes too long or too much, and
@@ -171,12 +172,19 @@ public final class SpecificationProcess implements Closeable {
 
     /** Finds which of some properties a module proves to be invariants of a specification. It may change the module's file. */
     public Claims claims(Path module, String specification, List<String> properties, int seconds) throws NoAnswerException {
+        return claims(module, specification, properties, seconds, false);
+    }
+
+    /** Asks the same for a lab that may ask for a proof in steps, in which no theorem is then proved automatically. */
+    @API(status = API.Status.INTERNAL)
+    public Claims claims(Path module, String specification, List<String> properties, int seconds, boolean steps) throws NoAnswerException {
         return ask(Wire.frame(out -> {
             out.writeByte(SpecificationHost.CLAIMS);
             Wire.text(out, module.toAbsolutePath().toString());
             Wire.text(out, specification);
             SpecificationHost.write(out, properties);
             out.writeInt(seconds);
+            out.writeBoolean(steps);
         }), in -> new Claims(story(in), in.readBoolean(), story(in)));
     }
 

@@ -7,6 +7,7 @@ import dev.synod.prove.Prover;
 import dev.synod.prove.language.CheckedLeaf;
 import dev.synod.prove.language.CheckedProof;
 import dev.synod.prove.language.CheckedTheorem;
+import dev.synod.prove.language.ModuleProver;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.obligations.TemporalTheorems;
 import dev.synod.prove.reports.ProofSession;
@@ -133,6 +134,12 @@ final class SubmittedProofs {
      * that begins with {@link TemporalClaims#IMPLIED} is a temporal formula that the specification must imply.
      */
     static Claims claims(ResolvedSpec spec, Path module, String specification, List<String> properties, Duration limit) throws IOException {
+        return claims(spec, module, specification, properties, limit, false);
+    }
+
+    /** Returns the same for a lab that may ask for steps. A proof that has steps must then have them for each theorem that it needs. */
+    static Claims claims(ResolvedSpec spec, Path module, String specification, List<String> properties, Duration limit, boolean steps)
+            throws IOException {
         // A module that does not extend the given ones could define these names as it likes.
         Stream.concat(Stream.of(specification), properties.stream().map(SubmittedProofs::plain))
                 .filter(name -> spec.definition(name).filter(given -> !given.position().module().equals(spec.name())).isEmpty())
@@ -140,9 +147,24 @@ final class SubmittedProofs {
                     throw new IllegalArgumentException("it must extend the given module that defines " + name
                             + ", and not define it itself");
                 });
-        if (ProofChecker.isFor(module, List.of())) {
-            return written(spec, module, specification, properties, limit);
+        if (!ProofChecker.isFor(module, List.of())) {
+            return automatic(spec, module, specification, properties, limit);
         }
+        boolean onlyCitations = spec.statements().stream().filter(step -> step.position().module().equals(spec.name()))
+                .allMatch(step -> step.proof() == null || step.proof() instanceof Step.By by && by.evidence().definitions().isEmpty());
+        // No definition has an empty name, so no theorem is then proved from an invariant.
+        Prover prover = new Prover().within(limit).of(steps && !onlyCitations ? "" : "Invariant");
+        Claims whole = written(spec, module, specification, properties, new ModuleProver(new ProofChecker().within(limit), prover));
+        if (!onlyCitations || whole.properties().containsAll(properties) || spec.definition("Invariant").isEmpty()) {
+            return whole;
+        }
+        Claims partial = automatic(spec, module, specification, properties, limit);
+        return partial.properties().containsAll(whole.properties()) ? partial : whole;
+    }
+
+    /** Gives credit for each property that a part of the invariant proves, whatever theorems the module states about it. */
+    private static Claims automatic(ResolvedSpec spec, Path module, String specification, List<String> properties, Duration limit)
+            throws IOException {
         List<String> invariants = properties.stream().filter(property -> property.equals(plain(property))).toList();
         if (invariants.size() == properties.size() || spec.definition("Invariant").isEmpty()) {
             return inductive(spec, module, specification, properties, limit);
@@ -168,15 +190,15 @@ final class SubmittedProofs {
         return property.equals(plain(property)) ? stated.include(named) : stated.imply(named);
     }
 
-    private static Claims written(ResolvedSpec spec, Path module, String specification, List<String> properties, Duration limit) {
+    private static Claims written(ResolvedSpec spec, Path module, String specification, List<String> properties, ModuleProver prover) {
         List<String> story = new ArrayList<>();
         ProofSession session = new ProofSession();
-        CheckedProof proof = new ProofChecker().within(limit).check(module, List.of(), leaf -> {
+        CheckedProof proof = prover.prove(module, List.of(), session, leaf -> {
             if (!leaf.story().isEmpty()) {
                 story.add(leaf.place() + " " + leaf.step() + " of " + leaf.theorem() + ":");
                 leaf.story().forEach(line -> story.add("  " + line));
             }
-        }, session);
+        }, obligation -> { }).theorems().orElse(new CheckedProof(spec.name(), List.of(), List.of()));
         List<String> unconfirmed = proof.theorems().stream().filter(theorem -> theorem.isProved() && theorem.upTo().isEmpty())
                 .map(CheckedTheorem::name).filter(session::isUnconfirmed).toList();
         unconfirmed.forEach(name -> story.add(name + " is unconfirmed. " + FOR_THE_TEACHER));

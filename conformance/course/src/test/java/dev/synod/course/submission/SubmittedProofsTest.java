@@ -77,6 +77,15 @@ class SubmittedProofsTest {
     }
 
     @Test
+    void anAutomaticTheoremAmongWrittenOnesCountsUnlessTheLabAsksForSteps() throws IOException {
+        Path module = module("Claims, TLAPS", RISES + "Invariant == Sums\nTHEOREM Spec => []Sums BY R");
+
+        assertThat(proved(module)).containsExactly("Rises", "Sums");
+        assertThat(SubmittedProofs.claims(AllowedModules.check(module, true), module, "Spec", List.of("Rises", "Sums"),
+                Duration.ofSeconds(2), true).properties()).containsExactly("Rises");
+    }
+
+    @Test
     void aTemporalFormulaCountsIfTheSpecificationIsProvedToImplyIt() throws IOException {
         Path module = module("Claims", """
                 Invariant == Rises /\\ Sums

@@ -44,7 +44,7 @@ public final class EarlyEnd {
         this.limit = limit;
     }
 
-    /** For a search that a full one follows. A definition with which the leaf follows ends it too, without a counterexample. */
+    /** For a search that a full one or an edit follows. A definition with which the leaf follows ends it too, without a counterexample. */
     public static EarlyEnd provisional(Diagnosis diagnosis, Duration limit) {
         return new EarlyEnd(diagnosis, limit, true);
     }

@@ -24,6 +24,7 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.math.BigInteger;
@@ -221,7 +222,7 @@ public final class SampledInduction {
         Deadline.checkNow();
         Premise premise = new Premise(role, goal);
         Expr formula = Objects.requireNonNull((role == Role.PROPERTY ? properties : conjuncts).get(goal));
-        if (!refuted.containsKey(premise) && BoolValue.FALSE.equals(after.value(formula))) {
+        if (!refuted.containsKey(premise) && BoolValue.FALSE.equals(after.value(formula)) && isAllowed(before) && isAllowed(after)) {
             String reachability = before == null ? "It is an initial state, so " + goal + " is not an invariant"
                     : reachable.of(before.instance()).contains(before) ? "That state is reachable, so " + goal + " is not an invariant"
                     : "It is unknown whether that state is reachable: it is not among the sampled ones (seed " + Walks.SEED + ")";
@@ -231,6 +232,14 @@ public final class SampledInduction {
             }
         }
         return refuted.containsKey(premise);
+    }
+
+    /** Returns whether a state satisfies each P for which the specification has a conjunct {@code []P}. */
+    private boolean isAllowed(@Nullable Sample state) {
+        return state == null || SafetyClaim.ofInduction(spec).stream().limit(1)
+                .flatMap(claim -> Exprs.conjuncts(claim.behaviour()).stream())
+                .filter(part -> part.is(Builtin.ALWAYS) && part.parts().get(0).level() == Level.STATE)
+                .allMatch(part -> BoolValue.TRUE.equals(state.value(part.parts().get(0))));
     }
 
     private Optional<Candidate> confirmed(Failure failure, Predicate<Sample> invariant, List<ProofModule.Conjunct> others) {

@@ -60,15 +60,25 @@ record Traversal(Term indices, Term current, UnaryOperator<Term> element, Term c
         return upwards ? counting(parameter, test, domain, false) : null;
     }
 
-    /** Returns the traversal of an interval, whose test compares the parameter with a bound. */
+    /**
+     * Returns the traversal of an interval, whose test compares the parameter with a bound. For example,
+     * {@code F(i) == IF i < 1 THEN 0 ELSE f[i] + F(i - 1)} has the indices {@code 1..i} and ends at 0.
+     */
     private static @Nullable Traversal counting(Term parameter, Term test, @Nullable Term domain, boolean down) {
         boolean exact = test.is(Op.EQ);
-        int side = exact ? test.args().indexOf(parameter) : down ? 0 : 1;
-        if (!exact && !test.is(Op.LE) && !test.is(Op.LT) || side < 0 || !test.arg(side).equals(parameter)) {
+        if (!exact && !test.is(Op.LE) && !test.is(Op.LT)) {
+            return null;
+        }
+        // An inequality must become true as the parameter moves: i <= bound on the way down, bound <= i on the way up.
+        int movingSide = down ? 0 : 1;
+        int side = exact ? test.args().indexOf(parameter) : movingSide;
+        if (side < 0 || !test.arg(side).equals(parameter)) {
             return null;
         }
         Term bound = test.arg(1 - side);
-        if (bound.has(parameter::equals) || domain != null && !domain.is(Op.RANGE) && !(down && domain.is(Op.NAT))) {
+        // The domain needs a boundary in the direction of the recursion, and Nat has none upwards.
+        boolean hasBoundary = domain == null || domain.is(Op.RANGE) || (down && domain.is(Op.NAT));
+        if (bound.has(parameter::equals) || !hasBoundary) {
             return null;
         }
         int direction = down ? -1 : 1;

@@ -50,7 +50,7 @@ final class BriefPass {
         this.progress = progress;
         this.history = history;
         this.changed = changed;
-        leaves = module.theorems().values().stream()
+        leaves = module.theorems().values().stream().filter(theorem -> !module.isLeftToInduction(theorem))
                 .flatMap(theorem -> IntStream.range(0, theorem.leaves().size()).mapToObj(number -> new Numbered(theorem, number))).toList();
         byPosition = leaves.stream().map(Numbered::leaf).collect(Collectors.groupingBy(Leaf::position));
     }

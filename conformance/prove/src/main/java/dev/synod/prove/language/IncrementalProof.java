@@ -71,11 +71,11 @@ final class IncrementalProof implements LiveProof {
         }
         ExecutorService pool = Search.pool();
         try {
-            ProofRun run = new ProofRun(module, List.of(), read, new ModuleProofs.Settings(cache, limit, limit, null), pool, leaf -> { },
-                    session);
+            ModuleProofs.Settings settings = new ModuleProofs.Settings(cache, limit, limit, null);
+            ProofRun run = new ProofRun(module, List.of(), read, settings, settings.prover(), pool, leaf -> { }, session);
             if (!run.refusals().isEmpty()) {
                 return run.refusals();
-            } else if (!ProofModules.hasWrittenProofs(run.syntax())) {
+            } else if (ProofMethod.isOneInduction(read.resolved(), ProofModule.INVARIANT)) {
                 return induction(module, run.root().spec(), listener);
             }
             ProofProgress progress = new ProofProgress(run.root());

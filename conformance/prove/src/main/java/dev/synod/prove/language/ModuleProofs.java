@@ -1,6 +1,7 @@
 package dev.synod.prove.language;
 
 import dev.synod.files.OutputFile;
+import dev.synod.prove.Prover;
 import dev.synod.prove.backends.Backends;
 import dev.synod.prove.backends.EarlyEnd;
 import dev.synod.prove.counterexamples.leaves.Refuter;
@@ -11,7 +12,6 @@ import dev.synod.prove.language.CheckedLeaf.Standing;
 import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Terms;
 import dev.synod.prove.logic.UnsupportedException;
-import dev.synod.prove.obligations.ExprTerms;
 import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.Leaf;
 import dev.synod.prove.obligations.Walk;
@@ -20,11 +20,13 @@ import dev.synod.prove.reports.Diagnosis;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.results.Judgement;
 import dev.synod.prove.search.Solving;
+import dev.synod.prove.solver.ProofCache;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Specification;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -58,6 +60,7 @@ final class ModuleProofs {
     private static final Duration GLANCE = Duration.ofMillis(150);
 
     private final ResolvedSpec spec;
+    private final Specification syntax;
     private final Sorted sorted;
     private final Refuter refuter;
     private final Backends backends;
@@ -72,8 +75,11 @@ final class ModuleProofs {
     private final Set<String> repairable = ConcurrentHashMap.newKeySet();
     /** The very leaves that the kernel has accepted, here or in a brief attempt. */
     private final Set<Leaf> byKernel;
-    /** The translation of the leaves; null if there are none. */
-    private final @Nullable ExprTerms terms;
+    private final Set<Position> automatic = new HashSet<>();
+    /** The theorem that knows all earlier ones; null if there are none. */
+    private final Walk.@Nullable Theorem last;
+    private final Optional<TheoremCache> whole;
+    private BiFunction<Diagnosis, Duration, EarlyEnd> early = EarlyEnd::new;
     private Observer observer = (theorem, number, result) -> { };
 
     /** Gets the result of each leaf at once, on the thread that has checked it. */
@@ -92,11 +98,18 @@ final class ModuleProofs {
         Settings(@Nullable Path cache, Duration limit, Duration diagnosis, @Nullable Path export) {
             this(cache, limit, diagnosis, export, Backends.Portfolio.ALL);
         }
+
+        /** Returns a prover of automatic theorems with the same cache, limit and standard of proof. */
+        Prover prover() {
+            Prover prover = (portfolio.sorted() ? new Prover() : new Prover().kernelOnly()).within(limit);
+            return cache == null ? prover : prover.remembering(cache);
+        }
     }
 
     ModuleProofs(ResolvedSpec spec, Specification syntax, Settings settings, ExecutorService pool, @Nullable ProofSession session) {
         this.session = session;
         this.spec = spec;
+        this.syntax = syntax;
         this.settings = settings;
         this.pool = pool;
         Translation.Settings encoding = new Translation.Settings(new FlatModule(spec, syntax), null, settings.limit(),
@@ -107,13 +120,18 @@ final class ModuleProofs {
                 settings.portfolio().attempts().size() > 1);
         byKernel = Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
         Walk.theorems(spec).forEach(theorem -> theorems.put(theorem.source().position(), theorem));
-        terms = theorems.values().stream().findFirst().map(Walk.Theorem::terms).orElse(null);
+        last = theorems.values().stream().reduce((earlier, later) -> later).orElse(null);
+        whole = settings.cache() == null || settings.export() != null ? Optional.empty()
+                : Optional.of(new TheoremCache(settings.cache(), spec, syntax));
+        theorems.values().stream().filter(theorem -> entry(theorem).filter(Files::exists).isPresent())
+                .forEach(theorem -> byKernel.addAll(theorem.leaves()));
     }
 
     /** Prepares brief attempts at the same leaves. They leave out the sorted encoding, whose cached result would end the full search. */
     ModuleProofs(ModuleProofs full, Duration limit, Duration diagnosis, ProofSession advice) {
         session = advice;
         spec = full.spec;
+        syntax = full.syntax;
         pool = full.pool;
         sorted = full.sorted;
         refuter = full.refuter;
@@ -121,12 +139,58 @@ final class ModuleProofs {
                 Backends.Portfolio.KERNEL);
         backends = new Backends(sorted, refuter, settings.cache(), settings.limit(), settings.portfolio(), true);
         byKernel = full.byKernel;
-        terms = full.terms;
+        last = full.last;
+        whole = full.whole;
     }
 
     /** Returns the theorems by the positions of their statements. */
     Map<Position, Walk.Theorem> theorems() {
         return theorems;
+    }
+
+    private Optional<Path> entry(Walk.Theorem theorem) {
+        return whole.flatMap(cache -> cache.ofTheorem(theorem.source().position()));
+    }
+
+    /** Notes a theorem in the cache if the kernel has accepted all its leaves, given their results. */
+    void remember(Walk.Theorem theorem, List<CheckedLeaf> results) {
+        if (results.stream().allMatch(leaf -> leaf.standing() == Standing.PROVED)
+                && theorem.leaves().stream().noneMatch(this::isProvedBySorts)) {
+            entry(theorem).filter(entry -> !Files.exists(entry)).ifPresent(ProofCache::add);
+        }
+    }
+
+    Walk.Theorem last() {
+        return Objects.requireNonNull(last);
+    }
+
+    /** Returns a theorem of this module or an extended one as a fact. */
+    Fact fact(Step theorem) {
+        return last().after().facts().stream().filter(fact -> fact.position().equals(theorem.position())).findFirst().orElseThrow();
+    }
+
+    /** Gives a theorem a single leaf, which is not tried and stands for its automatic proof. */
+    void leaveToInduction(Position statement) {
+        automatic.add(statement);
+        theorems.computeIfPresent(statement, (key, theorem) -> {
+            Leaf root = theorem.leaves().get(theorem.leaves().size() - 1);
+            Leaf untried = new Leaf("", "", root.position(), root.scope(), List.of(), List.of(), Set.of(), Set.of(), root.goal(),
+                    "It is proved automatically", true);
+            return new Walk.Theorem(theorem.source(), List.of(untried), theorem.after(), theorem.terms());
+        });
+    }
+
+    boolean isLeftToInduction(Walk.Theorem theorem) {
+        return automatic.contains(theorem.source().position());
+    }
+
+    Observer observer() {
+        return observer;
+    }
+
+    /** Ends the search on a leaf that has not succeeded soon, and follows with a further definition. The author is waiting. */
+    void endAtAForgottenDefinition() {
+        early = EarlyEnd::provisional;
     }
 
     /** Sets the observer, before any leaf is started. */
@@ -150,8 +214,10 @@ final class ModuleProofs {
         Leaf leaf = theorem.leaves().get(number);
         Map<Position, Boolean> known = new HashMap<>();
         Future<CheckedLeaf> future = pool.submit(() -> {
-            CheckedLeaf result = checked(theorem.source().name(), leaf, fact -> isReliable(fact, earlier, known), EarlyEnd::new);
-            observer.checked(theorem, number, result);
+            CheckedLeaf result = checked(theorem.source().name(), leaf, fact -> isReliable(fact, earlier, known), early);
+            if (!isLeftToInduction(theorem)) {
+                observer.checked(theorem, number, result);
+            }
             return result;
         });
         leaves.merge(leaf.position(), List.of(future), (old, more) -> Stream.concat(old.stream(), more.stream()).toList());
@@ -196,6 +262,10 @@ final class ModuleProofs {
 
     ResolvedSpec spec() {
         return spec;
+    }
+
+    Specification syntax() {
+        return syntax;
     }
 
     static Origin origin(Position at) {
@@ -246,7 +316,7 @@ final class ModuleProofs {
 
     private CheckedLeaf byRank(RankedLeaf ranked, BiFunction<Standing, List<String>, CheckedLeaf> result) {
         List<Judgement> premises = new ArrayList<>();
-        List<String> missing = ranked.attempt(Objects.requireNonNull(terms), settings.cache(), settings.limit(), premises::add);
+        List<String> missing = ranked.attempt(last().terms(), settings.cache(), settings.limit(), premises::add);
         Standing standing = missing.isEmpty() ? Standing.PROVED
                 : premises.stream().anyMatch(Judgement::isRefuted) ? Standing.WRONG : Standing.OPEN;
         return result.apply(standing, Stream.concat(premises.stream().flatMap(each -> each.story().stream()), missing.stream()).toList());
@@ -310,7 +380,13 @@ final class ModuleProofs {
     List<Fact> contradictory(List<Fact> assumptions, boolean failed) {
         Duration tenth = Collections.max(List.of(GLANCE, settings.limit().dividedBy(10)));
         Duration limit = failed ? Collections.min(List.of(tenth, Duration.ofSeconds(1))) : tenth;
-        if (!contradict(assumptions, limit)) {
+        List<String> texts = assumptions.stream().map(fact -> fact.label() + " " + spec.text(fact.position())).toList();
+        Optional<Path> searched = whole.map(cache -> cache.entry("no contradiction " + List.of(tenth, settings.portfolio().sorted(), texts)));
+        if (searched.filter(Files::exists).isPresent()) {
+            return List.of();
+        } else if (!contradict(assumptions, limit)) {
+            // A search that was shortened or cancelled must not stand for a whole one.
+            searched.filter(entry -> limit.equals(tenth) && !Thread.currentThread().isInterrupted()).ifPresent(ProofCache::add);
             return List.of();
         }
         List<Fact> needed = assumptions;
@@ -322,7 +398,7 @@ final class ModuleProofs {
     }
 
     private boolean contradict(List<Fact> assumptions, Duration limit) {
-        Leaf any = theorems.values().iterator().next().leaves().get(0);
+        Leaf any = last().leaves().get(0);
         Set<Name> definitions = new HashSet<>();
         assumptions.stream().map(Fact::formula).filter(Objects::nonNull).forEach(formula -> Leaf.expand(formula,
                 name -> name.symbol() instanceof Definition definition && !definition.source().builtIn() && name.body() != null

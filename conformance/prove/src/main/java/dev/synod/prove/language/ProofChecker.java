@@ -1,6 +1,7 @@
 package dev.synod.prove.language;
 
 import dev.synod.prove.backends.Backends;
+import dev.synod.prove.obligations.ConstantLemmas;
 import dev.synod.prove.reports.LiveProof;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.search.Search;
@@ -16,13 +17,18 @@ import org.apiguardian.api.API;
  * Checks the proofs of a module that are written in TLA+'s own proof language.
  *
  * <p>Each leaf must follow from what it cites, and from what may be used there without being cited. What a theorem uses of others
- * counts as far as those are proved.
+ * counts as far as those are proved. In a module that defines {@code Invariant}, a theorem about behaviours may do without a proof: it
+ * is then proved as by a {@link dev.synod.prove.Prover}, from what it cites, and counts as one leaf.
  */
 public final class ProofChecker {
     private final ModuleProofs.Settings settings;
 
     ProofChecker(ModuleProofs.Settings settings) {
         this.settings = settings;
+    }
+
+    ModuleProofs.Settings settings() {
+        return settings;
     }
 
     /** Creates a checker that spends up to ten seconds on each leaf and keeps no cache. */
@@ -54,14 +60,14 @@ public final class ProofChecker {
     }
 
     /**
-     * Returns whether a module has proofs of its own. Beside a theorem {@code Spec => []P}, proofs that name facts and no definitions
-     * are hints for automatic induction, which also checks the proofs of lemmas about constants.
+     * Returns whether a module needs this checker, because a {@link dev.synod.prove.Prover} would leave out some of its proofs or
+     * citations. That checks only hints and the proofs of lemmas about constants.
      *
      * @param module  its file
      * @param library folders with other modules
      */
     public static boolean isFor(Path module, List<Path> library) {
-        return ProofModules.hasWrittenProofs(ProofReader.syntax(module, library));
+        return !ProofMethod.isOneInduction(ProofReader.read(module, library).resolved(), ConstantLemmas.INVARIANT);
     }
 
     /**
@@ -85,7 +91,8 @@ public final class ProofChecker {
     public CheckedProof check(Path module, List<Path> library, Consumer<CheckedLeaf> each, ProofSession session) {
         ExecutorService pool = Search.pool();
         try {
-            return new ProofRun(module, library, ProofReader.read(module, library), settings, pool, each, session).check();
+            return new ProofRun(module, library, ProofReader.read(module, library), settings, settings.prover(), pool, each,
+                    session).check();
         } finally {
             pool.shutdownNow();
         }

@@ -60,7 +60,6 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +76,8 @@ final class ProofRun {
     private final @Nullable ProofSession session;
     private final Consumer<CheckedLeaf> each;
     private final Map<String, ModuleProofs> modules = new HashMap<>();
+    private final Map<ModuleProofs, AutomaticProofs> automatic = new HashMap<>();
+    private final AutomaticReports reports = new AutomaticReports();
     private final Map<Position, CheckedTheorem> checked = new HashMap<>();
     private final Map<String, Boolean> inductions = new HashMap<>();
     private final Set<String> rests = new TreeSet<>();
@@ -96,8 +97,8 @@ final class ProofRun {
     private final Path rootFile;
     private final List<Finding> findings;
 
-    ProofRun(Path module, List<Path> library, ProofReader.Read read, ModuleProofs.Settings settings, ExecutorService pool,
-            Consumer<CheckedLeaf> each, @Nullable ProofSession session) {
+    ProofRun(Path module, List<Path> library, ProofReader.Read read, ModuleProofs.Settings settings, Prover prover,
+            ExecutorService pool, Consumer<CheckedLeaf> each, @Nullable ProofSession session) {
         this.session = session;
         this.settings = settings;
         this.pool = pool;
@@ -109,8 +110,8 @@ final class ProofRun {
         root = new ModuleProofs(read.resolved(), syntax, settings, pool, session);
         modules.put(syntax.root(), root);
         findings = new ArrayList<>(ProofChecks.of(read.resolved(), module, library, mentionsLiveness(read.resolved())));
-        ProofModules.whyNoInduction(syntax).ifPresent(findings::add);
         root.theorems().values().forEach(this::noteImpureOperators);
+        automatic.put(root, new AutomaticProofs(root, prover, module, folders));
         if (session != null) {
             session.begin(read.warnings());
             session.warn(findings.stream().filter(finding -> !finding.refuses()).toList());
@@ -132,7 +133,19 @@ final class ProofRun {
 
     private ModuleProofs read(Path file) {
         ProofReader.Read read = ProofReader.read(file, folders);
-        return new ModuleProofs(read.resolved(), read.syntax(), settings, pool, session);
+        ModuleProofs module = new ModuleProofs(read.resolved(), read.syntax(), settings, pool, session);
+        // An instance may substitute values of other kinds than an induction infers, so this one may infer none.
+        automatic.put(module, new AutomaticProofs(module, settings.prover().kernelOnly(), file, folders));
+        return module;
+    }
+
+    private AutomaticProofs automatic(ModuleProofs module) {
+        return Objects.requireNonNull(automatic.get(module));
+    }
+
+    /** Returns the results of the inductions for the module's automatic theorems. */
+    List<InductionResult> inductions() {
+        return automatic(root).results();
     }
 
     /** Returns whether a theorem may depend on fairness: all do but those of the form {@code Spec => []P} and those about steps. */
@@ -145,10 +158,6 @@ final class ProofRun {
 
     ModuleProofs root() {
         return root;
-    }
-
-    Specification syntax() {
-        return syntax;
     }
 
     /** Returns the errors for which no theorem is checked. */
@@ -165,6 +174,12 @@ final class ProofRun {
         root.theorems().values().forEach(root::start);
         List<CheckedTheorem> all = new ArrayList<>();
         root.theorems().values().forEach(theorem -> all.add(tested(theorem, checked(root, theorem))));
+        automatic(root).followHints();
+        List<String> remaining = reports.remaining(inductions());
+        if (!remaining.isEmpty()) {
+            all.add(unchecked("The induction", syntax.module().origin(), String.join("\n    ", remaining)));
+        }
+        automatic.values().forEach(proofs -> proofs.results().forEach(this::relyOn));
         syntax.module().units(Unit.Nested.class).flatMap(Unit.Nested::theorems)
                 .forEach(theorem -> all.add(unchecked(theorem.named().orElse(syntax.root() + ":" + theorem.origin().beginLine()),
                         theorem.origin(), INNER)));
@@ -179,6 +194,7 @@ final class ProofRun {
         conflicts.forEach(why -> all.add(unchecked(CONSISTENCY, syntax.module().origin(), why)));
         rests.addAll(IgnoredModules.of(root.spec(), rootFile, folders));
         if (session != null) {
+            session.warn(inductions().stream().flatMap(result -> result.findings().stream()).distinct().toList());
             session.warn(modelFailures(all));
             List<Walk.Theorem> written = List.copyOf(root.theorems().values());
             session.end(IntStream.range(0, all.size())
@@ -244,6 +260,34 @@ final class ProofRun {
         if (known != null) {
             return known;
         }
+        Optional<AutomaticProofs.Outcome> outcome = automatic(module).outcome(theorem.source().position());
+        List<CheckedLeaf> leaves = outcome.map(found -> automaticLeaves(module, theorem, found))
+                .orElseGet(() -> writtenLeaves(module, theorem));
+        List<Fact> used = outcome.map(AutomaticProofs.Outcome::uses)
+                .orElseGet(() -> theorem.leaves().stream().flatMap(leaf -> leaf.allFacts().stream()).distinct().toList());
+        CheckedTheorem result = new CheckedTheorem(theorem.source().name(), leaves, unproved(used, module));
+        if (outcome.isEmpty() && theorem.leaves().stream().anyMatch(leaf -> RankedLeaf.of(module.spec(), leaf).isPresent())) {
+            rests.add("the theorems of Ranks_proof and ChannelRanks (trusted)");
+        }
+        List<Position> bySorts = theorem.leaves().stream()
+                .filter(leaf -> outcome.map(AutomaticProofs.Outcome::unconfirmed).orElseGet(() -> module.isProvedBySorts(leaf)))
+                .map(Leaf::position).toList();
+        noteUnconfirmed(module, theorem, bySorts, used);
+        checked.put(theorem.source().position(), result);
+        return result;
+    }
+
+    private List<CheckedLeaf> automaticLeaves(ModuleProofs module, Walk.Theorem theorem, AutomaticProofs.Outcome outcome) {
+        List<CheckedLeaf> tried = module.start(theorem).stream().map(ModuleProofs::result).toList();
+        List<CheckedLeaf> leaves = reports.leaves(theorem, tried, outcome);
+        for (int i = 0; module.equals(root) && i < leaves.size(); i++) {
+            root.observer().checked(theorem, i, leaves.get(i));
+            each.accept(leaves.get(i));
+        }
+        return leaves;
+    }
+
+    private List<CheckedLeaf> writtenLeaves(ModuleProofs module, Walk.Theorem theorem) {
         List<CheckedLeaf> leaves = new ArrayList<>();
         List<String> violation = null;
         for (Future<CheckedLeaf> future : module.start(theorem)) {
@@ -264,11 +308,17 @@ final class ProofRun {
                 each.accept(leaf);
             }
         }
+        module.remember(theorem, leaves);
+        return leaves;
+    }
+
+    /** Returns what is not proved of the facts that a proof in a module uses, and notes what else they rest on. */
+    private Set<String> unproved(List<Fact> used, ModuleProofs module) {
         Set<String> upTo = new TreeSet<>();
-        for (Fact fact : theorem.leaves().stream().flatMap(leaf -> leaf.allFacts().stream()).distinct().toList()) {
+        for (Fact fact : used) {
             Fact.Source source = fact.source();
             if (source != null && source.kind() == Fact.Kind.THEOREM) {
-                upTo.addAll(isProvedByInduction(fact, source, module) ? Set.of() : unproved(source, module));
+                upTo.addAll(isProvedByInduction(fact, source, module) ? Set.of() : unproved(fact, source, module));
             } else if (source != null && source.kind() == Fact.Kind.LIBRARY) {
                 rests.add(source.name() + " of " + source.position().module() + " (trusted)");
             } else if (source != null) {
@@ -276,13 +326,13 @@ final class ProofRun {
                 assumptions.computeIfAbsent(module, key -> new LinkedHashSet<>()).add(fact);
             }
         }
-        if (theorem.leaves().stream().anyMatch(leaf -> RankedLeaf.of(module.spec(), leaf).isPresent())) {
-            rests.add("the theorems of Ranks_proof and ChannelRanks (trusted)");
-        }
-        noteUnconfirmed(module, theorem);
-        CheckedTheorem result = new CheckedTheorem(theorem.source().name(), leaves, upTo);
-        checked.put(theorem.source().position(), result);
-        return result;
+        return upTo;
+    }
+
+    private void relyOn(InductionResult result) {
+        // The solver comes first, and every report names it.
+        result.rests().stream().skip(1).forEach(rests::add);
+        result.unconfirmed().forEach(this::relyOn);
     }
 
     private void relyOn(Finding unconfirmedPart) {
@@ -293,13 +343,9 @@ final class ProofRun {
     }
 
     /** The theorems that this one uses have been checked. */
-    private void noteUnconfirmed(ModuleProofs module, Walk.Theorem theorem) {
-        List<Position> own = theorem.leaves().stream().filter(module::isProvedBySorts).map(Leaf::position).toList();
+    private void noteUnconfirmed(ModuleProofs module, Walk.Theorem theorem, List<Position> own, List<Fact> facts) {
         own.forEach(leaf -> relyOn(Finding.of(FindingKind.UNCONFIRMED_PROOF, "the sorted encoding at " + leaf + " (unconfirmed)")));
-        boolean inherited = theorem.leaves().stream().flatMap(leaf -> leaf.allFacts().stream())
-                .flatMap(fact -> Stream.ofNullable(fact.source())).filter(source -> source.kind() == Fact.Kind.THEOREM)
-                .map(Fact.Source::position).anyMatch(used -> unconfirmed.contains(used) || unconfirmedInductions.contains(used.module()));
-        if (inherited || !own.isEmpty()) {
+        if (!own.isEmpty() || facts.stream().anyMatch(this::isUnconfirmed)) {
             unconfirmed.add(theorem.source().position());
             if (session != null && module.equals(root)) {
                 session.unconfirmed(theorem.source().name(), own);
@@ -307,9 +353,15 @@ final class ProofRun {
         }
     }
 
+    private boolean isUnconfirmed(Fact fact) {
+        Fact.Source source = fact.source();
+        return source != null && source.kind() == Fact.Kind.THEOREM
+                && (unconfirmed.contains(source.position()) || unconfirmedInductions.contains(source.position().module()));
+    }
+
     /**
-     * Returns whether a fact is a theorem about behaviours of an extended module that has no written proofs, and automatic induction
-     * proves that module. An instance does not count: it may substitute values of other kinds than that proof takes for granted.
+     * Returns whether a fact is a theorem about behaviours of an extended module, all of which one induction
+     * proves. An instance does not count: it may substitute values of other kinds than that proof takes for granted.
      */
     private boolean isProvedByInduction(Fact fact, Fact.Source source, ModuleProofs user) {
         String name = source.position().module();
@@ -319,17 +371,14 @@ final class ProofRun {
             return false;
         }
         return inductions.computeIfAbsent(name, key -> file(name).filter(file -> name.endsWith("_proof")
-                && !ProofModules.hasWrittenProofs(ProofReader.syntax(file, folders))).map(file -> induction(name, file)).orElse(false));
+                && ProofMethod.isOneInduction(Objects.requireNonNull(module(name)).spec(), ProofModule.INVARIANT))
+                .map(file -> induction(name, file)).orElse(false));
     }
 
     private boolean induction(String name, Path file) {
-        Prover prover = (settings.portfolio().sorted() ? new Prover() : new Prover().kernelOnly()).within(settings.limit()).untilFailure();
-        Path cache = settings.cache();
         try {
-            InductionResult result = Obligations.prove(cache == null ? prover : prover.remembering(cache), file, folders, each -> { });
-            // The solver comes first, and every report names it.
-            result.rests().stream().skip(1).forEach(rests::add);
-            result.unconfirmed().forEach(this::relyOn);
+            InductionResult result = Obligations.prove(settings.prover().untilFailure(), file, folders, each -> { });
+            relyOn(result);
             if (result.isUnconfirmed()) {
                 unconfirmedInductions.add(name);
             }
@@ -393,6 +442,22 @@ final class ProofRun {
             unconfirmed.add(stated.source().position());
         }
         return open;
+    }
+
+    /** A theorem that is only stated in an extended module counts if the invariant of the citing module proves it. */
+    private Set<String> unproved(Fact fact, Fact.Source source, ModuleProofs user) {
+        Set<String> open = unproved(source, user);
+        String home = source.position().module();
+        if (open.isEmpty() || !user.equals(root) || fact.label().contains("!") || !isExtended(home, syntax.root())) {
+            return open;
+        }
+        return automatic(root).outcome(source.position()).filter(found -> found.standing() == Standing.PROVED).map(found -> {
+            Set<String> upTo = unproved(found.uses(), root);
+            if (found.unconfirmed() || found.uses().stream().anyMatch(this::isUnconfirmed)) {
+                unconfirmed.add(source.position());
+            }
+            return upTo;
+        }).orElse(open);
     }
 
     /** Returns what is not proved of a theorem and of those that it uses. */

@@ -32,9 +32,10 @@ public record InvarianceClaim(Leaf leaf, Term invariant, ExprTerms terms) {
         return of(spec, invariant, List.of());
     }
 
-    /** Returns the claim with the cited {@link ConstantLemmas} among its facts. The caller must have checked their proofs. */
+    /** Returns the claim with the cited {@link ConstantLemmas} and {@link GivenLemmas} among its facts. The caller must check their proofs. */
     public static InvarianceClaim withLemmas(ResolvedSpec spec, Definition invariant) {
-        return of(spec, invariant, ConstantLemmas.cited(spec).stream().map(Step::position).toList());
+        return of(spec, invariant, Stream.concat(ConstantLemmas.cited(spec).stream(), GivenLemmas.ofInduction(spec).stream())
+                .map(Step::position).toList());
     }
 
     private static InvarianceClaim of(ResolvedSpec spec, Definition invariant, List<Position> cited) {
@@ -50,8 +51,7 @@ public record InvarianceClaim(Leaf leaf, Term invariant, ExprTerms terms) {
             if (kind == Fact.Kind.THEOREM && (formula == null || isInvariance(formula)
                     || formula.level() == Level.TEMPORAL && fact.position().module().equals(spec.name()))) {
                 theorems.add(formula == null ? Terms.FALSE : formula);
-            } else if (formula != null && (kind == Fact.Kind.ASSUMPTION || cited.contains(fact.position()) && formula.isRigid()
-                    && !formula.has(part -> part.is(Op.SCHEMA)))) {
+            } else if (formula != null && (kind == Fact.Kind.ASSUMPTION || cited.contains(fact.position()) && isFirstOrder(formula))) {
                 facts.add(fact);
                 ExprTerms.collect(formula, definitions);
             }
@@ -64,6 +64,18 @@ public record InvarianceClaim(Leaf leaf, Term invariant, ExprTerms terms) {
                 new Fact("values outside sets", Terms.open(choice, choice), Fact.Extent.EVERYWHERE, null, Position.NONE)));
         return new InvarianceClaim(new Leaf("", "", Position.NONE, statements.scope(), facts, List.of(), definitions, Set.of(), goal, "",
                 false), statements.defined(), statements.terms());
+    }
+
+    /** Returns the leaf with some {@link GivenLemmas} among its facts. */
+    public Leaf with(List<Step> given) {
+        List<Position> cited = given.stream().map(Step::position).toList();
+        Stream<Fact> more = leaf.scope().facts().stream()
+                .filter(fact -> cited.contains(fact.position()) && fact.formula() != null && isFirstOrder(fact.formula()));
+        return leaf.from(Stream.concat(leaf.facts().stream(), more).distinct().toList(), leaf.definitions());
+    }
+
+    private static boolean isFirstOrder(Term formula) {
+        return formula.level() != Level.TEMPORAL && !formula.has(part -> part.is(Op.SCHEMA));
     }
 
     /**

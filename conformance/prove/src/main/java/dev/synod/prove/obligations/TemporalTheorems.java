@@ -79,9 +79,7 @@ public final class TemporalTheorems {
                 .flatMap(TemporalTheorems::behaviour).map(found -> invariance(found, statement(theorem).position()))
                 .stream())
                 .findFirst();
-        return new ResolvedSpec(spec.name(), spec.constants(), spec.variables(), spec.names(),
-                Stream.concat(spec.statements().stream(), added.stream()).toList(), spec.sources(), spec.words(),
-                spec.extended(), spec.warnings());
+        return spec.withStatements(Stream.concat(spec.statements().stream(), added.stream()).toList());
     }
 
     private static Step invariance(Expr behaviour, Position at) {

@@ -94,6 +94,8 @@ public final class Walk {
                         .using(cited.facts().stream().map(fact -> fact.restingOn(source)).toList(), true);
             } else if (unit.claim() instanceof Step.Assume assume) {
                 after = scope.with(unit.name(), stated(unit, assume.statement(), source), unit.name() == null);
+            } else if (unit.claim() instanceof Step.Have given) {
+                after = scope.with(unit.name(), stated(unit, given.premise(), source), false);
             } else if (unit.claim() instanceof Step.Assert theorem) {
                 after = scope.with(unit.name(), stated(unit, theorem.statement(), source), false);
                 if (own) {

@@ -133,9 +133,14 @@ record HelpfulAction(String name, Quantification scope, Expr fairness, Expr guar
             }
             boolean constant = Exprs.declared(ours).stream().noneMatch(Symbol.Declared::isVariable)
                     && Collections.disjoint(Exprs.free(ours), around.symbols());
-            boolean replaced = constant && indices.binds(theirs)
-                    ? fixed.putIfAbsent(((Expr.Call) theirs).symbol(), ours) == null
-                    : around.binds(ours) && chosen.putIfAbsent(((Expr.Call) ours).symbol(), theirs) == null;
+            boolean replaced = false;
+            if (constant && indices.binds(theirs)) {
+                // Step(p) and \A q : WF(Step(q)): only the fairness for q = p is needed.
+                replaced = assign(fixed, theirs, ours);
+            } else if (around.binds(ours)) {
+                // \E r : Step(r) and WF(Step(e)): the user's r stands for e.
+                replaced = assign(chosen, ours, theirs);
+            }
             if (!replaced) {
                 equations.add(Tla.op(Builtin.EQUAL, theirs, ours));
             }
@@ -147,6 +152,20 @@ record HelpfulAction(String name, Quantification scope, Expr fairness, Expr guar
                 .map(each -> Exprs.substitute(each, fixed)).toList();
         return new HelpfulAction(name, indices.fixing(fixed), Exprs.substitute(place.condition().formula(), fixed),
                 guards.get(0), guards.get(place.choices() == 0 ? 0 : 1));
+    }
+
+    /** Gives a name a value, and returns whether it had none. */
+    private static boolean assign(Map<Symbol, Expr> values, Expr name, Expr value) {
+        return values.putIfAbsent(((Expr.Call) name).symbol(), value) == null;
+    }
+
+    /** Returns this action for each way to give one of its indices the value of a name of the property. */
+    Stream<HelpfulAction> restrictedTo(Quantification property) {
+        Stream<Symbol.Bound> indices = scope.symbols().stream().filter(index -> scope.binds(Exprs.name(index)));
+        return indices.flatMap(index -> property.symbols().stream().map(own -> {
+            Map<Symbol, Expr> fixed = Map.of(index, Exprs.name(own));
+            return new HelpfulAction(name, scope.fixing(fixed), Exprs.substitute(fairness, fixed), guard, part);
+        }));
     }
 
     boolean isStrong() {

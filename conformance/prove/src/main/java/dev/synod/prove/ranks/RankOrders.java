@@ -156,7 +156,18 @@ record RankOrders(PartProof proof, PremiseTests tests, String name, Map<String, 
     }
 
     /**
-     * Shows that in the end a formula holds for all of finitely many values at once.
+     * Shows that in the end a formula holds for all of finitely many values at once. With K for what is known, F for
+     * the assumption and P for the formula, the steps for one name x in a set S are:
+     *
+     * <pre>
+     * one:    \A x \in S : []K /\ F(x) => &lt;&gt;[]P(x)
+     * finite: IsFiniteSet(S)
+     * rule:   IsFiniteSet(S) /\ (\A x \in S : &lt;&gt;[]P(x)) => &lt;&gt;[](\A x \in S : P(x))
+     * logic:  one /\ []K /\ (\A y \in S : F(y)) => \A x \in S : &lt;&gt;[]P(x)
+     * result: []K /\ (\A y \in S : F(y)) => &lt;&gt;[](\A x \in S : P(x))
+     * </pre>
+     *
+     * <p>For further names, P is the result for those. A condition in the place of a name needs only the first step.
      *
      * @param fair what is assumed for each value
      * @param each shows that in the end it holds for one value

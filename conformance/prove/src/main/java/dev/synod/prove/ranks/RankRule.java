@@ -28,6 +28,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class RankRule {
+    /** What the premise says on which the proof ends. */
+    static final String SOMEONE_HELPS = "a helpful action is enabled until the goal is reached";
+
     private final PartProof proof;
     private final PremiseTests tests;
     private final Eventuality property;
@@ -74,8 +77,14 @@ final class RankRule {
             settle(new RankOrders(proof, tests, name, shown), components.get(i), helpful);
         }
         List<HelpfulAction> passing = helpful.stream().filter(each -> tests.pass(premises(each))).toList();
-        boolean selects = proof.definitions.definition(RankDefinitions.HELPFUL).isEmpty()
-                && tests.pass(List.of(someoneHelps(passing)));
+        boolean mayChoose = proof.definitions.definition(RankDefinitions.HELPFUL).isEmpty();
+        if (mayChoose && !tests.pass(List.of(someoneHelps(passing)))) {
+            // An action may help for the process that the property is about, although it does not for all.
+            Stream<HelpfulAction> own = helpful.stream().filter(each -> !tests.pass(premises(each)))
+                    .flatMap(each -> each.restrictedTo(proof.scope)).filter(each -> tests.pass(premises(each)));
+            passing = Stream.concat(passing.stream(), own).toList();
+        }
+        boolean selects = mayChoose && tests.pass(List.of(someoneHelps(passing)));
         List<HelpfulAction> used = selects ? passing : helpful;
         proof.add(someoneHelps(used));
         used.forEach(each -> use(each, needsStrength(each)));
@@ -169,9 +178,8 @@ final class RankRule {
     private RulePremise someoneHelps(List<HelpfulAction> actions) {
         Stream<Expr> idle = actions.stream().map(each -> each.scope().forAll(idle(each, needsStrength(each))));
         return proof.premise(Tla.isState(property.goal()) ? About.STATES : About.STEPS, proof.scope,
-                Stream.concat(known.stream(), idle).toList(), property.goal(), new Meaning(
-                        "a helpful action is enabled until the goal is reached", "Nothing helpful is enabled here",
-                        shown));
+                Stream.concat(known.stream(), idle).toList(), property.goal(),
+                new Meaning(SOMEONE_HELPS, "Nothing helpful is enabled here", shown));
     }
 
     /** Shows that in the end an action is never helpful, and returns the state predicate that says so. */

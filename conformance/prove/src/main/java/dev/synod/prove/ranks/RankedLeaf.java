@@ -77,7 +77,7 @@ public record RankedLeaf(ResolvedSpec spec, Step theorem, Leaf leaf) {
         try (InductionSearch search = new InductionSearch(facts, none, cache, limit).unfoldingRecursion()) {
             StepChecks.Given given = StepChecks.Given.of(Terms.TRUE, invariant, base, terms, search, "");
             return new TheoremProof(spec, base, new PremiseTests(states), new StepChecks(whole, terms, given, limit),
-                    limit, (premise, lemma) -> Optional.empty(), each).attempt(theorem).lines();
+                    limit, (premise, lemma) -> Optional.empty(), null, each).attempt(theorem).lines();
         }
     }
 }

@@ -111,6 +111,12 @@ final class StepChecks {
         return tableau(root.lemma(atom(terms.of(proof.statement(), values))), proof, List.of(), values, watch).get();
     }
 
+    /** Returns the named actions for which a short search does not prove the lemma of a premise. */
+    List<String> openActions(LeafProof premise) {
+        return given.search().openActions(premise, given.hints(), given.invariant(), given.steps(),
+                Collections.min(List.of(limit, BRIEFLY)));
+    }
+
     /** Returns whether the theorem is proved from the lemmas of its parts. */
     boolean concludes(List<LeafProof> parts) {
         List<LeafProof> cited = Tla.plus(parts, link(parts, root.leaf().goal()));

@@ -16,6 +16,7 @@ import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
 import dev.synod.prove.logic.UnsupportedException;
+import dev.synod.prove.obligations.GivenLemmas;
 import dev.synod.prove.obligations.ImpureOperators;
 import dev.synod.prove.obligations.InvarianceClaim;
 import dev.synod.prove.obligations.Leaf;
@@ -30,6 +31,7 @@ import dev.synod.prove.results.Judgement.Status;
 import dev.synod.prove.search.InductionSearch;
 import dev.synod.prove.search.Proposal;
 import dev.synod.prove.search.Solving;
+import dev.synod.prove.search.TemporalInstances;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -64,6 +66,7 @@ public final class TemporalProofs {
     private final String invariant;
     private final InvarianceClaim claim;
     private final Settings settings;
+    private final OpenCases cases;
     private final List<Judgement> obligations = new ArrayList<>();
     private final Set<String> rules = new LinkedHashSet<>();
 
@@ -85,6 +88,7 @@ public final class TemporalProofs {
         this.claim = claim;
         this.settings = settings;
         spec = induction.specification().resolved();
+        cases = new OpenCases(induction.specification(), invariant);
     }
 
     /** Returns a note for each definition of a rank or the like that belongs to no theorem. */
@@ -111,8 +115,11 @@ public final class TemporalProofs {
             obligations.add(one);
             each.accept(one);
         };
+        boolean broken = result.obligations().stream().anyMatch(one -> one.isRefuted() && !one.property());
         if (result.isProved() && !result.isUnconfirmed()) {
-            prove(report);
+            prove(true, report);
+        } else if (settings.whole() && !broken && result.proved() > 0) {
+            prove(false, report);
         } else if (result.isProved() || settings.whole()) {
             withoutInvariant(report);
         }
@@ -128,7 +135,8 @@ public final class TemporalProofs {
                 List.of("It needs the invariant, which the kernel has not proved"))));
     }
 
-    private void prove(Consumer<Judgement> report) {
+    /** Tries the theorems. Unless the invariant is proved, that only shows what else they lack. */
+    private void prove(boolean inductive, Consumer<Judgement> report) {
         FlatModule flat = induction.specification();
         String premise = ProofModule.name(ProofModule.behaviour(flat));
         Expr behaviour = SafetyClaim.of(spec).stream().map(SafetyClaim::behaviour)
@@ -145,21 +153,22 @@ public final class TemporalProofs {
         Duration limit = settings.limit().multipliedBy(PATIENCE);
         try (InductionSearch search = new InductionSearch(proof, proposal, settings.cache(), limit)) {
             // These are the lemmas that the kernel has just proved, so the cache has them.
-            (settings.sorted() ? search : search.unfoldingRecursion()).prove((lemma, proved) -> proved);
+            if (inductive) {
+                (settings.sorted() ? search : search.unfoldingRecursion()).prove((lemma, proved) -> proved);
+            }
             search.unfoldingRecursion();
-            Map<String, Term> known = search.invariants();
+            Map<String, Term> known = inductive ? search.invariants() : proposal.conjuncts();
             Term invariance = Terms.implies(claim.terms().of(Tla.and(base)),
                     Terms.always(Terms.of(Op.AND, List.copyOf(known.values()))));
-            if (!proof.isProved() || !follows(invariance, search.lemmas())) {
-                withoutInvariant(report);
-                return;
-            }
+            boolean established = proof.isProved() && follows(invariance, search.lemmas());
             PremiseTests tests = new PremiseTests(states);
             for (Step theorem : TemporalTheorems.claimed(spec)) {
                 StepChecks.Given given =
                         StepChecks.Given.of(invariance, known, base, claim.terms(), search, ProofModule.name(theorem));
                 if (settings.whole() || obligations.stream().allMatch(Judgement::isProved)) {
-                    report.accept(attempt(theorem, base, given, tests, report));
+                    Judgement verdict = attempt(theorem, base, given, tests, report);
+                    report.accept(established || !verdict.isProved() ? verdict : verdict(theorem, Status.UNKNOWN,
+                            List.of("It follows from the invariant, but the proof of that is not complete")));
                 }
             }
         }
@@ -186,10 +195,14 @@ public final class TemporalProofs {
             Consumer<Judgement> report) {
         TheoremProof.Missing missing;
         try {
-            Leaf leaf = claim.terms().leaf(claim.leaf(), theorem, TheoremProof.guides(spec, theorem).toList());
+            Leaf facts = claim.with(GivenLemmas.citedBy(spec, List.of(theorem)));
+            Leaf leaf = claim.terms().leaf(facts, theorem, TheoremProof.guides(spec, theorem).toList());
+            if (followsFromHypotheses(theorem, leaf)) {
+                return verdict(theorem, Status.PROVED, List.of());
+            }
             StepChecks checks = new StepChecks(leaf, claim.terms(), given, settings.limit());
             missing = new TheoremProof(spec, base, tests, checks, settings.limit(),
-                    (premise, lemma) -> refuted(premise, lemma, tests), report).attempt(theorem);
+                    (premise, lemma) -> refuted(premise, lemma, tests), cases, report).attempt(theorem);
             rules.addAll(checks.rules());
             if (missing.lines().isEmpty()) {
                 List<String> impure = ImpureOperators.firstIn(leaf.goal()).map(ImpureOperators::warning).stream()
@@ -205,6 +218,15 @@ public final class TemporalProofs {
                 .map(search -> search.search(settings.module(), settings.library(), time)).orElse(List.of());
         return behaviour.isEmpty() ? verdict(theorem, Status.UNKNOWN, missing.lines())
                 : verdict(theorem, Status.REFUTED, Stream.concat(behaviour.stream(), missing.open().stream()).toList());
+    }
+
+    /** A rank cannot use a hypothesis such as {@code P ~> Q}, which a cited theorem gives, but temporal logic may. */
+    private boolean followsFromHypotheses(Step theorem, Leaf leaf) {
+        LeafProof proof = new LeafProof(leaf);
+        return ImpureOperators.firstIn(leaf.goal()).isEmpty()
+                && TheoremProof.parts(theorem).stream().anyMatch(part -> !TheoremPart.unused(part.hypotheses()).isEmpty())
+                && Deadline.within(settings.limit().dividedBy(2),
+                        () -> proof.byTemporalLogic(List.of()) || TemporalInstances.prove(proof), false) && proof.isProved();
     }
 
     /** Has the engine confirm and explain a counterexample of the solver. */

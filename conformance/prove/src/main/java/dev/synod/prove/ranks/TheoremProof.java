@@ -14,7 +14,9 @@ import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,22 +25,26 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tries the parts of one theorem, and says what is missing.
  *
  * @param base    the conjuncts of the specification for which the invariant is proved
  * @param refuter asks the solver for a counterexample to a premise, given its lemma
+ * @param cases   writes an open premise as a lemma; null among written proofs
  * @param each    receives the result of each premise
  */
 @NullMarked
 record TheoremProof(ResolvedSpec spec, List<Expr> base, PremiseTests tests, StepChecks checks, Duration limit,
-        BiFunction<RulePremise, Leaf, Optional<FalsePremise>> refuter, Consumer<Judgement> each) {
+        BiFunction<RulePremise, Leaf, Optional<FalsePremise>> refuter, @Nullable OpenCases cases,
+        Consumer<Judgement> each) {
     /**
      * A counterexample may violate a type that the kernel has inferred, so its premise still gets this part of the
      * time.
      */
     private static final int BRIEFLY = 10;
+    private static final int LEMMAS = 3;
     private static final String OPEN = "The kernel found no proof, and the engine no counterexample. Strengthen the "
             + "invariant, state the types of the constants in an ASSUME, or raise the time limit";
     private static final String MAYBE_INFINITE = "The kernel did not find that the set is finite. Add ASSUME "
@@ -135,27 +141,45 @@ record TheoremProof(ResolvedSpec spec, List<Expr> base, PremiseTests tests, Step
             List<String> advice) {
         List<RulePremise> premises = GeneratedStep.premises(List.of(proof));
         if (!tests.pass(List.of(proof))) {
-            premises.forEach(premise -> tests.reachable(premise).ifPresent(found -> {
-                report.accept(judged(part, premise, false, Optional.of(found)));
-                advice.add(premise.meaning().advice());
-            }));
+            // The later premises build on the earlier ones, so one mistake in a rank falsifies several.
+            RulePremise first = premises.stream()
+                    .sorted(Comparator.comparing(premise -> premise.meaning().claim().equals(RankRule.SOMEONE_HELPS)))
+                    .filter(premise -> tests.reachable(premise).isPresent()).findFirst().orElseThrow();
+            report.accept(judged(part, first, false, tests.reachable(first)));
+            advice.add(first.meaning().advice());
             return Optional.empty();
         }
         Map<RulePremise, FalsePremise> doubts = new HashMap<>();
         premises.forEach(premise -> tests.unreached(tests.states().varied(), premise)
                 .ifPresent(found -> doubts.put(premise, found)));
-        List<RulePremise> open = new ArrayList<>();
+        Map<RulePremise, LeafProof> open = new LinkedHashMap<>();
+        // The first counterexample is the only one that is looked for and shown.
+        Map<RulePremise, FalsePremise> refuted = new HashMap<>();
         LeafProof lemma = checks.part(proof, new StepChecks.Watch(
                 premise -> doubts.isEmpty() ? limit : limit.dividedBy(BRIEFLY), (premise, tried) -> {
-                    Optional<FalsePremise> found = tried.isProved() ? Optional.empty()
-                            : doubts.isEmpty() ? refuter.apply(premise, tried.leaf())
-                            : Optional.ofNullable(doubts.get(premise));
-                    if (!tried.isProved()) {
-                        open.add(premise);
-                        advice.add(premise.meaning().advice());
+                    if (tried.isProved()) {
+                        report.accept(judged(part, premise, true, Optional.empty()));
+                        return;
                     }
-                    report.accept(judged(part, premise, tried.isProved(), found));
+                    open.put(premise, tried);
+                    if (refuted.isEmpty()) {
+                        (doubts.isEmpty() ? refuter.apply(premise, tried.leaf())
+                                : Optional.ofNullable(doubts.get(premise)))
+                                .ifPresent(found -> refuted.put(premise, found));
+                    }
                 }));
+        for (RulePremise premise : refuted.isEmpty() ? open.keySet() : refuted.keySet()) {
+            report.accept(judged(part, premise, false, Optional.ofNullable(refuted.get(premise))));
+            advice.add(premise.meaning().advice());
+        }
+        // Without a rank, the premises of a liveness property are only the prover's guess.
+        boolean stated = part.isSafety() || !new RankDefinitions(spec, part).all().isEmpty();
+        if (refuted.isEmpty() && stated && cases != null) {
+            String property = part.names().isEmpty() ? "Open" : part.names().get(part.names().size() - 1);
+            for (Map.Entry<RulePremise, LeafProof> one : open.entrySet().stream().limit(LEMMAS).toList()) {
+                advice.add(cases.of(one.getKey(), property, checks.openActions(one.getValue())));
+            }
+        }
         if (open.isEmpty() && !lemma.isProved()) {
             advice.add("Its premises are proved, but the kernel did not accept the generated temporal steps");
         }

@@ -129,6 +129,11 @@ public final class ProofSession {
         outline = theorems;
     }
 
+    /** Returns whether a check has ended, and the next has not begun. */
+    public boolean hasEnded() {
+        return !outline.isEmpty();
+    }
+
     /** Returns the module's theorems with their steps. */
     public List<Outline> outline() {
         return outline;

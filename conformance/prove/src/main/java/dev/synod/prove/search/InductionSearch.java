@@ -28,6 +28,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -129,6 +131,19 @@ public final class InductionSearch implements AutoCloseable {
                 .findFirst();
     }
 
+    /** Returns the named actions of some steps for which an {@link #implication} that assumes those is not proved in time. */
+    public List<String> openActions(LeafProof implication, String about, Map<String, Term> optional, List<Term> next, Duration time) {
+        List<Term> given = new ArrayList<>(implication.leaf().goal().arg(0).args());
+        given.removeAll(optional.values());
+        if (!given.removeAll(next)) {
+            return List.of();
+        }
+        Map<String, Supplier<LeafProof>> cases = new LinkedHashMap<>();
+        NamedActions.of(next).forEach((name, action) -> cases.put(name, implication(implication, about, optional,
+                Stream.concat(given.stream(), Stream.of(action)).toList(), implication.leaf().goal().body().arg(0), time)));
+        return cases.entrySet().stream().filter(each -> !each.getValue().get().isProved()).map(Map.Entry::getKey).toList();
+    }
+
     /** Tries to complete the proof. The argument receives each premise and whether it is proved, and returns whether to go on. */
     public void prove(BiPredicate<Premise, Boolean> each) {
         List<Lemma> ofTypes = guessing ? inductiveTypes() : List.of();
@@ -225,38 +240,60 @@ public final class InductionSearch implements AutoCloseable {
     private Lemma start(LeafProof parent, Premise premise, Map<String, Term> optional, List<Term> given, Term conclusion, Duration time) {
         Map<String, Term> premises = new LinkedHashMap<>(optional);
         // The second conjunct keeps the conclusion whole until the actions are split, so that it is recognised among the premises.
-        LeafProof lemma = parent.lemma(implies(Terms.of(Op.AND, Stream.concat(premises.values().stream(), given.stream()).toList()),
-                Terms.and(conclusion, Terms.TRUE)));
+        Term assumed = Terms.of(Op.AND, Stream.concat(premises.values().stream(), given.stream()).toList());
+        LeafProof lemma = parent.lemma(implies(assumed, Terms.and(conclusion, Terms.TRUE)));
         Set<String> typed = Set.copyOf(types.keySet());
         String about = premise.goal();
         if (invariant.refuted().contains(premise)) {
             return new Lemma(premise, lemma, CompletableFuture.completedFuture(false));
         }
+        Predicate<LeafProof> search = each -> search(each, parent.equals(proof), form -> selection(form, about, premises, typed, time), time);
+        // Without conjuncts, the lemma belongs to a written proof, which uses what it cites in every case.
+        List<Term> cited = invariant.conjuncts().isEmpty() ? List.of() : lemmasAboutVariables(lemma);
         return new Lemma(premise, lemma, CompletableFuture.supplyAsync(() -> {
             try {
-                for (LeafProof.FirstOrder form : forms(lemma)) {
-                    List<Consequence> unfolded = unfolding ? Deadline.within(time, () -> equations(form), List.of()) : List.of();
-                    Goal goal = form.with(List.of(), unfolded);
-                    if (cache != null && lemma.recall(cache)) {
-                        return true;
-                    }
-                    FactSelection selection = selection(form, about, premises, typed, time);
-                    // Without conjuncts, the lemma belongs to a written proof, whose lemmas suit the search for a leaf.
-                    boolean leafFirst = !unfolded.isEmpty() || !parent.equals(proof) && invariant.conjuncts().isEmpty();
-                    boolean proved = leafFirst && provesAsALeaf(lemma, time) || (parent.equals(proof) ? selection.prove(goal)
-                            : selection.grounding().prove(keepingDomains(lemma, goal)) || !leafFirst && provesAsALeaf(lemma, time));
-                    if (proved && cache != null) {
-                        lemma.remember(cache);
-                    }
-                    if (proved) {
-                        break;
-                    }
-                }
-                return lemma.isProved();
+                return !cited.isEmpty() && new ProvedCases(lemma, assumed, conclusion, cited).prove(search) || search.test(lemma);
             } catch (UnsupportedException | StackOverflowError e) {
                 return false;
             }
         }, pool));
+    }
+
+    private static List<Term> lemmasAboutVariables(LeafProof lemma) {
+        return lemma.leaf().facts().stream().filter(fact -> fact.source() != null && fact.source().kind() == Fact.Kind.THEOREM)
+                .flatMap(fact -> Stream.ofNullable(fact.formula())).filter(formula -> !formula.isRigid()).toList();
+    }
+
+    private boolean search(LeafProof lemma, boolean ofInduction, Function<LeafProof.FirstOrder, FactSelection> selections, Duration time) {
+        for (LeafProof.FirstOrder form : forms(lemma)) {
+            List<Consequence> unfolded = unfolding ? Deadline.within(time, () -> equations(form), List.of()) : List.of();
+            Goal goal = withoutLemmasAboutSteps(lemma, form, form.with(List.of(), unfolded));
+            if (cache != null && lemma.recall(cache)) {
+                return true;
+            }
+            FactSelection selection = selections.apply(form);
+            // Without conjuncts, the lemma belongs to a written proof, whose lemmas suit the search for a leaf.
+            boolean leafFirst = !unfolded.isEmpty() || !ofInduction && invariant.conjuncts().isEmpty();
+            boolean mayBeLeaf = !ofInduction || !lemmasAboutVariables(lemma).isEmpty();
+            boolean proved = leafFirst && provesAsALeaf(lemma, time)
+                    || (ofInduction ? selection.prove(goal) : selection.grounding().prove(keepingDomains(lemma, goal)))
+                    || mayBeLeaf && !leafFirst && provesAsALeaf(lemma, time);
+            if (proved && cache != null) {
+                lemma.remember(cache);
+            }
+            if (proved) {
+                break;
+            }
+        }
+        return lemma.isProved();
+    }
+
+    /** Unfolded, such a lemma is as large as the case that it settles, and would slow all others down. */
+    private Goal withoutLemmasAboutSteps(LeafProof lemma, LeafProof.FirstOrder form, Goal goal) {
+        List<Term> large = lemmasAboutVariables(lemma).stream()
+                .filter(fact -> fact.level() == Level.ACTION && !invariant.conjuncts().isEmpty())
+                .flatMap(fact -> Terms.conjuncts(form.translation(fact)).stream()).toList();
+        return large.isEmpty() ? goal : goal.keeping(fact -> !large.contains(fact));
     }
 
     /**

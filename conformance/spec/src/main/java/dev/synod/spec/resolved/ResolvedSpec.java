@@ -35,6 +35,11 @@ public record ResolvedSpec(String name, List<Declared> constants, List<Declared>
         return names.get(written) instanceof Definition definition ? Optional.of(definition) : Optional.empty();
     }
 
+    /** Returns this module with other statements. */
+    public ResolvedSpec withStatements(List<Step> others) {
+        return new ResolvedSpec(name, constants, variables, names, others, sources, words, extended, warnings);
+    }
+
     /** Returns the text at a position, with its line breaks; empty if it is not in a file. */
     public String text(Position at) {
         List<String> lines = sources.getOrDefault(at.module(), List.of());

@@ -37,7 +37,8 @@ public final class IgnoredCitations {
     private IgnoredCitations(FlatModule module) {
         this.module = module;
         spec = module.resolved();
-        Stream.concat(spec.statements().stream().filter(step -> step.claim() instanceof Step.Assume),
+        Stream.concat(spec.statements().stream().filter(step -> step.claim() instanceof Step.Assume
+                        || step.claim() instanceof Step.Have),
                 ConstantLemmas.cited(spec).stream().filter(lemma -> ConstantLemmas.formula(lemma).isPresent()))
                 .flatMap(step -> Stream.ofNullable(step.name())).forEach(given::add);
     }
@@ -104,6 +105,11 @@ public final class IgnoredCitations {
         if (fact instanceof Expr.Call call && call.symbol() instanceof Definition cited && cited.kind() == Definition.Kind.OPERATOR
                 && cited.source().module().equals("TLAPS")) {
             return "Remove it: the induction chooses its own methods and limits";
+        }
+        if (fact instanceof Expr.Call call && call.symbol() instanceof Definition cited && cited.kind() == Definition.Kind.THEOREM
+                && fact.level() != Level.CONSTANT) {
+            return "Cite an earlier lemma of this module or an extended one, or a theorem Other => F where this theorem's "
+                    + "specification implies Other, with its fairness. For an invariant, F must be []P";
         }
         return fact.level() == Level.CONSTANT ? RESTATE : "After BY, name a conjunct of the invariant, or the P of an earlier theorem "
                 + "Spec => []P. The hint for a conjunct may also name an earlier conjunct with a prime";

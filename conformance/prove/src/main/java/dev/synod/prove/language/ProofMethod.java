@@ -1,0 +1,137 @@
+package dev.synod.prove.language;
+
+import dev.synod.prove.instance.SafetyClaim;
+import dev.synod.prove.obligations.ConstantLemmas;
+import dev.synod.prove.obligations.GivenLemmas;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** How a theorem is proved. A wrong choice only loses the proof, since each method checks what it accepts. */
+@NullMarked
+enum ProofMethod {
+    /** Its leaves are checked. */
+    WRITTEN,
+    /** It is proved from the module's invariant, and from what it cites. */
+    AUTOMATIC,
+    /** Its BY may be a whole proof. If it is not, the theorem is automatic. */
+    EITHER,
+    /** It is {@code Invariant => Conjunct'}, which is no theorem, but tells the induction what to use. */
+    HINT;
+
+    static ProofMethod of(ResolvedSpec spec, Step theorem, String invariant) {
+        if (!(theorem.claim() instanceof Step.Assert claim) || isSpelledOut(theorem)) {
+            return WRITTEN;
+        }
+        Expr statement = claim.statement();
+        boolean temporal = statement.level() == Level.TEMPORAL;
+        if (statement.is(Builtin.IMPLIES) && statement.parts().get(1).is(Builtin.PRIME)
+                && (isName(statement.parts().get(0), invariant)
+                        || isName(statement.parts().get(0), ConstantLemmas.INVARIANT))) {
+            return HINT;
+        } else if (!temporal && !isStepOfInduction(spec, statement, invariant)) {
+            return WRITTEN;
+        } else if (theorem.proof() == null) {
+            return AUTOMATIC;
+        }
+        List<Step> citing = Stream.concat(usesBefore(spec, theorem), Stream.of(theorem)).toList();
+        boolean unfolds = citing.stream().anyMatch(ProofMethod::unfolds);
+        Level needed = temporal ? Level.TEMPORAL : Level.STATE;
+        boolean citesEnough = citing.stream().flatMap(GivenLemmas::cited).anyMatch(fact ->
+                isTemporalLogic(fact) || fact.kind() == Definition.Kind.THEOREM && needed.atMost(fact.body().level()));
+        return unfolds || citesEnough ? EITHER : AUTOMATIC;
+    }
+
+    /**
+     * Returns whether one induction decides all that a module states. That includes the written proofs of its lemmas
+     * about constants, which cannot depend on the induction.
+     */
+    static boolean isOneInduction(ResolvedSpec spec, String invariant) {
+        List<Step> own = spec.statements().stream().filter(step -> isOwn(spec, step)).toList();
+        List<Step> theorems = own.stream().filter(step -> step.claim() instanceof Step.Assert).toList();
+        boolean defined = spec.definition(invariant).isPresent();
+        if (defined && own.stream().flatMap(GivenLemmas::cited).anyMatch(ProofMethod::isTheoremAboutVariables)) {
+            return false;
+        } else if (theorems.stream().allMatch(theorem -> theorem.proof() == null)) {
+            return true;
+        }
+        for (Step theorem : theorems) {
+            ProofMethod method = of(spec, theorem, invariant);
+            boolean hasLeaves = method == EITHER || method == WRITTEN && theorem.proof() != null;
+            if (hasLeaves && GivenLemmas.statement(theorem).level() != Level.CONSTANT) {
+                return false;
+            }
+        }
+        boolean onlyCitations = theorems.stream().noneMatch(ProofMethod::isSpelledOut);
+        List<Step> claims = onlyCitations && defined ? spec.statements() : theorems;
+        return (onlyCitations || defined) && claims.stream().anyMatch(claim -> claim.claim() instanceof Step.Assert
+                && GivenLemmas.statement(claim).level() == Level.TEMPORAL && !GivenLemmas.isBundled(claim)
+                && (claim.proof() == null || SafetyClaim.of(spec).stream()
+                        .anyMatch(safety -> safety.position().equals(GivenLemmas.position(claim)))));
+    }
+
+    static boolean isOwn(ResolvedSpec spec, Step step) {
+        return step.position().module().equals(spec.name());
+    }
+
+    /** Returns the USE statements of a theorem's module that stand before it. */
+    static Stream<Step> usesBefore(ResolvedSpec spec, Step theorem) {
+        return spec.statements().stream().takeWhile(step -> !step.position().equals(theorem.position()))
+                .filter(step -> step.claim() instanceof Step.Use use && !use.hide()
+                        && step.position().module().equals(theorem.position().module()));
+    }
+
+    static boolean isTemporalLogic(Definition fact) {
+        return fact.source().module().equals("TLAPS") && fact.source().name().matches("PTL|LS4T?");
+    }
+
+    private static boolean isTheoremAboutVariables(Definition fact) {
+        return fact.kind() == Definition.Kind.THEOREM && fact.body().level() != Level.CONSTANT;
+    }
+
+    /** Returns whether a theorem has steps, DEF, OBVIOUS or OMITTED. */
+    private static boolean isSpelledOut(Step theorem) {
+        if (theorem.proof() instanceof Step.By by) {
+            return unfolds(theorem) || by.evidence().facts().isEmpty() && by.evidence().modules().isEmpty();
+        }
+        return theorem.proof() != null;
+    }
+
+    private static boolean unfolds(Step step) {
+        return GivenLemmas.evidence(step)
+                .anyMatch(evidence -> !evidence.definitions().isEmpty() || !evidence.definitionModules().isEmpty());
+    }
+
+    /** Returns whether a formula is {@code Invariant /\ [Next]_vars => Conjunct'}, or the same with Next. */
+    private static boolean isStepOfInduction(ResolvedSpec spec, Expr formula, String invariant) {
+        if (!formula.is(Builtin.IMPLIES) || !formula.parts().get(1).is(Builtin.PRIME)) {
+            return false;
+        }
+        List<Expr> steps = new ArrayList<>();
+        SafetyClaim.of(spec).forEach(claim -> Exprs.reach(claim.behaviour(), new HashSet<>(), part -> {
+            if (part.is(Builtin.BOX_ACTION)) {
+                steps.addAll(List.of(part, part.parts().get(0)));
+            }
+        }));
+        List<Expr> premises = Exprs.conjuncts(formula.parts().get(0));
+        Expr preserved = formula.parts().get(1).parts().get(0);
+        List<Expr> conjuncts = spec.definition(invariant).map(found -> Exprs.conjuncts(found.body())).orElse(List.of());
+        boolean isConjunct = conjuncts.stream().anyMatch(conjunct -> Exprs.same(conjunct, preserved))
+                || conjuncts.size() == 1 && isName(preserved, invariant);
+        return isConjunct && premises.stream().anyMatch(premise -> isName(premise, invariant))
+                && premises.stream().anyMatch(premise -> steps.stream().anyMatch(step -> Exprs.same(step, premise)));
+    }
+
+    private static boolean isName(Expr expr, String name) {
+        return expr instanceof Expr.Call call && call.symbol().name().equals(name);
+    }
+}
