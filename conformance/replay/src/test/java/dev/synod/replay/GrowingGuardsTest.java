@@ -22,7 +22,7 @@ class GrowingGuardsTest {
             Is(m, t, s) == m.type = t /\\ m.at.slot = s
             Sent(t) == {m \\in sent : m.type = t}
             Send(s) == sent' = sent \\cup {[type |-> "propose", at |-> [slot |-> s]]} /\\ UNCHANGED last
-            Check(s) == (%s) /\\ UNCHANGED sent /\\ last' = s
+            Check(s) == %s /\\ UNCHANGED sent /\\ last' = s
             Next == \\E s \\in Int : Send(s) \\/ Check(s)
             ====
             """;
@@ -43,7 +43,12 @@ class GrowingGuardsTest {
 
     /** Sends so many slots, checks the older half of them, and then one that was never sent. */
     private ReplayResult replay(String guard, int slots) {
-        TestTrace trace = TestTrace.of(folder, MESSAGES.formatted(guard));
+        return replay(guard, slots, false);
+    }
+
+    /** On the path, the guard's quantifier reaches to the end of the action, and so is decomposed with it. */
+    private ReplayResult replay(String guard, int slots, boolean onPath) {
+        TestTrace trace = TestTrace.of(folder, MESSAGES.formatted(onPath ? guard : "(" + guard + ")"));
         for (int slot = 0; slot < slots; slot++) {
             trace.event("a", "Send", "{'s':" + slot + "}", "{}").event("a", "Check", "{'s':" + slot / 2 + "}", "{}");
         }
@@ -62,6 +67,15 @@ class GrowingGuardsTest {
     @Tag("sweep")
     void anElementIsLookedUpByItsFields(String guard) {
         ReplayResult result = replay(guard, 6_000);
+        assertThat(result.verdict()).isInstanceOf(Verdict.Diverged.class);
+        assertThat(result.events()).isEqualTo(12_000);
+        assertThat(result.warnings()).noneMatch(warning -> warning.contains("has visited"));
+    }
+
+    @Test
+    @Tag("sweep")
+    void anActionThatBeginsWithItsMessageLooksItUp() {
+        ReplayResult result = replay("\\E m \\in sent : Is(m, \"propose\", s)", 6_000, true);
         assertThat(result.verdict()).isInstanceOf(Verdict.Diverged.class);
         assertThat(result.events()).isEqualTo(12_000);
         assertThat(result.warnings()).noneMatch(warning -> warning.contains("has visited"));
@@ -88,6 +102,12 @@ class GrowingGuardsTest {
         ReplayResult result = replay(guard, 400);
         assertThat(result.verdict()).isInstanceOf(Verdict.Diverged.class);
         assertThat(result.events()).isEqualTo(800);
+    }
+
+    @Test
+    void anEquationWithALaterIdentifierDoesNotNarrowAnAction() {
+        String guard = "\\E m \\in sent : \\E t \\in {-7, s} : Is(m, \"propose\", t)";
+        assertThat(replay(guard, 400, true).events()).isEqualTo(800);
     }
 
     @Test

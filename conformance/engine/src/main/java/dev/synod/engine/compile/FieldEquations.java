@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,42 +21,39 @@ import org.jspecify.annotations.Nullable;
  * {@code \E}, CHOOSE or a filter true, or that of {@code \A} false. The expression e is known before the loop.
  */
 @NullMarked
-final class FieldEquations {
+public final class FieldEquations {
     private static final int MOST_UNFOLDED = 16;
 
     /** The keys lead to the field, which may be nested. */
-    record Equation(List<Expr> keys, Expr value) {
+    public record Equation(List<Expr> keys, Expr value) {
     }
 
-    private final Unit unit;
-    private final Scope scope;
+    private final Predicate<Definition> isInTla;
     private final Symbol element;
     private final Set<Symbol> inner = new HashSet<>();
     private final List<Equation> found = new ArrayList<>();
     private int unfolded;
 
-    private FieldEquations(Unit unit, Scope scope, Symbol element) {
-        this.unit = unit;
-        this.scope = scope;
+    private FieldEquations(Predicate<Definition> isInTla, Symbol element) {
+        this.isInTla = isInTla;
         this.element = element;
     }
 
-    /** Takes one of a binder's ranges, and the scope around the binder. */
-    static List<Equation> of(Unit unit, Expr.Bind bind, Expr.Range range, Scope scope) {
+    /** Takes one of a binder's ranges, and a test of whether an operator means what its body says. */
+    public static List<Equation> of(Expr.Bind bind, Expr.Range range, Predicate<Definition> isInTla) {
         if (range.tuple() || range.symbols().size() != 1 || bind.binder() == Binder.IMAGE
                 || bind.binder() == Binder.FUNCTION) {
             return List.of();
         }
-        FieldEquations search = new FieldEquations(unit, scope, range.symbols().get(0));
+        FieldEquations search = new FieldEquations(isInTla, range.symbols().get(0));
         search.enter(bind, bind.binder() != Binder.FOR_ALL);
         return search.found;
     }
 
     /** Returns the body of a top-level operator for the arguments of a call; null for any other expression. */
-    static @Nullable Expr unfolded(Unit unit, Expr expr, Scope scope) {
+    static @Nullable Expr unfolded(Expr expr, Predicate<Definition> isInTla) {
         return expr instanceof Expr.Call call && call.symbol() instanceof Definition callee && !callee.isNested()
-                && callee.kind() == Definition.Kind.OPERATOR && !callee.source().builtIn()
-                && unit.callee(call, scope) != null
+                && callee.kind() == Definition.Kind.OPERATOR && !callee.source().builtIn() && isInTla.test(callee)
                 ? Exprs.unfold(callee, call.arguments()) : null;
     }
 
@@ -84,7 +82,7 @@ final class FieldEquations {
             collect(let.body(), truth);
         } else if (formula instanceof Expr.Call && Exprs.free(formula).contains(element)
                 && ++unfolded <= MOST_UNFOLDED) {
-            Expr body = unfolded(unit, formula, scope);
+            Expr body = unfolded(formula, isInTla);
             if (body != null) {
                 collect(body, truth);
             }
@@ -100,7 +98,7 @@ final class FieldEquations {
         }
         if (base instanceof Expr.Call name && name.symbol().equals(element)
                 && Collections.disjoint(inner, Exprs.free(value))
-                && scope.level(value).atMost(Level.STATE)) {
+                && value.level().atMost(Level.STATE)) {
             found.add(new Equation(keys, value));
         }
     }

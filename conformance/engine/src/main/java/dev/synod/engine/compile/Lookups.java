@@ -9,6 +9,7 @@ import dev.synod.engine.value.LargeSet;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Level;
 import java.util.ArrayList;
@@ -64,8 +65,13 @@ final class Lookups {
         return lookups.narrowed(set, lookups.wanted(bind, range));
     }
 
+    private boolean isInTla(Definition operator) {
+        return scope.lookup(operator) == null && unit.globals.library.find(operator.source()) == null;
+    }
+
     private List<Wanted> wanted(Expr.Bind binder, Expr.Range range) {
-        return FieldEquations.of(unit, binder, range, scope).stream()
+        return FieldEquations.of(binder, range, this::isInTla).stream()
+                .filter(each -> scope.level(each.value()).atMost(Level.STATE))
                 .map(each -> new Wanted(unit.terms(each.keys(), scope, mode), unit.term(each.value(), scope, mode)))
                 .toList();
     }
@@ -86,7 +92,7 @@ final class Lookups {
     }
 
     private Expr.@Nullable Bind filter(Expr set) {
-        Expr body = unit.size < Names.LARGEST_EXPANDED ? FieldEquations.unfolded(unit, set, scope) : null;
+        Expr body = unit.size < Names.LARGEST_EXPANDED ? FieldEquations.unfolded(set, this::isInTla) : null;
         return (body == null ? set : body) instanceof Expr.Bind found && found.binder() == Binder.FILTER ? found : null;
     }
 

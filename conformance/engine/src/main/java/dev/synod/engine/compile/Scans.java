@@ -13,7 +13,8 @@ public final class Scans {
 
     private final Map<Position, Long> visited = new HashMap<>();
 
-    void add(Position loop, long elements) {
+    /** Counts one run of a loop. */
+    public void add(Position loop, long elements) {
         if (elements >= LONG) {
             visited.merge(loop, elements, Long::sum);
         }

@@ -9,6 +9,7 @@ import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.Hole;
 import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.LargeSet;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
@@ -74,6 +75,11 @@ public final class Binding {
 
         /** Returns whether to skip the instances for which a guard on the path is false, before their identifiers are bound. */
         default boolean skipsDisabled() {
+            return false;
+        }
+
+        /** Returns whether to skip the elements of a large set that do not satisfy the disjunct's equations. */
+        default boolean looksUp() {
             return false;
         }
 
@@ -293,7 +299,11 @@ public final class Binding {
                 descend(depth + 1, bound(context, exists, new Hole()), before, after);
             } else if (whole != null) {
                 visitor.enumerated(exists);
-                enumerate(exists, depth, wanted == null ? whole : Partial.narrowed(whole, wanted), wanted, context, value -> {
+                SetValue some = wanted == null ? whole : Partial.narrowed(whole, wanted);
+                if (wanted == null && whole instanceof LargeSet large && visitor.looksUp()) {
+                    some = plan.lookup(evaluator, depth).candidates(large, evaluator, context, from);
+                }
+                enumerate(exists, depth, some, wanted, context, value -> {
                     List<Value> outer = chosen;
                     chosen = joined(outer, List.of(value));
                     descend(depth + 1, bound(context, exists, value), before, after);
@@ -341,7 +351,9 @@ public final class Binding {
             }
             Predicate<Value> worthTrying = visitor.worthTrying(chosen);
             boolean[] matched = {wanted == null};
+            long[] visited = {0};
             Predicate<Value> attempt = value -> {
+                visited[0]++;
                 if (!matches.test(value) || !worthTrying.test(value)) {
                     return false;
                 } else if (!visitor.mayTry()) {
@@ -362,6 +374,7 @@ public final class Binding {
                     }
                 }
             }
+            evaluator.watch().scans().add(exists.bound().position(), visited[0]);
             if (!matched[0] && wanted != null) {
                 visitor.notMember(exists, wanted, context);
             }

@@ -1,5 +1,6 @@
 package dev.synod.engine.model;
 
+import dev.synod.engine.Evaluator;
 import dev.synod.engine.compile.Context;
 import dev.synod.engine.value.Hole;
 import dev.synod.engine.value.Value;
@@ -47,6 +48,7 @@ public final class Plan {
     private final Disjunct disjunct;
     private final Context root;
     private final Map<Bound, Boolean> ignored = new ConcurrentHashMap<>();
+    private final Map<Integer, PathLookup> lookups = new ConcurrentHashMap<>();
     private final Map<@Nullable String, Map<String, Target>> targets = new HashMap<>();
     /** The arguments by which a step is shown: those of its action, without the parameters of the helpers inside. */
     private final Map<String, Target> shownTargets;
@@ -131,6 +133,11 @@ public final class Plan {
     public static Context entered(Node node, Context context) {
         return node instanceof Call call ? context.enter(call.site())
                 : node instanceof NextRelation.Local local ? context.enter(local.let()) : context;
+    }
+
+    /** Returns the look-up for the quantifier at a depth of the path. */
+    PathLookup lookup(Evaluator evaluator, int depth) {
+        return lookups.computeIfAbsent(depth, key -> new PathLookup(evaluator, disjunct, depth));
     }
 
     /** Returns all expressions that are evaluated on the way and at its end. */

@@ -152,6 +152,11 @@ public final class Successors {
             this.listener = listener;
         }
 
+        @Override
+        public boolean looksUp() {
+            return true;
+        }
+
         void failed(RuntimeException e) {
             notes.miss("Synod cannot evaluate " + plan.disjunct().name() + ": " + Evaluation.message(e));
         }
