@@ -3,11 +3,13 @@ package dev.synod.cli;
 import dev.synod.cli.options.ClassPathOption;
 import dev.synod.cli.options.JsonOption;
 import dev.synod.cli.options.NamedAlgorithms;
+import dev.synod.cli.options.SpecsOption;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.explore.Mutants;
 import dev.synod.files.GrowingOutput;
 import dev.synod.files.OutputFile;
+import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.Synchronizer;
@@ -16,6 +18,7 @@ import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.simulation.SimulationResult;
 import dev.synod.runtime.simulation.SynchronizedResult;
 import dev.synod.runtime.values.NodeId;
+import dev.synod.step.OutsideModelRun;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import java.io.IOException;
@@ -23,9 +26,11 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,7 +74,7 @@ final class RunCommand implements Callable<Integer> {
             description = "The faults to inject: none, all (every fault in the algorithm's system model), or a list such as "
                     + "loss=0.1,delay=1..20. The others are duplication=0.1, crash=0.001, downtime=10..100, partition=0.001, "
                     + "healing=20..200, traitors=1 and stops=1. "
-                    + "stops is allowed even outside the system model. Default: ${DEFAULT-VALUE}")
+                    + "If named, loss, duplication and stops are allowed even outside the system model. Default: ${DEFAULT-VALUE}")
     private String faults;
 
     @Option(names = "--policy", paramLabel = "NAME", description = "The policy that chooses among enabled actions. Default: the "
@@ -130,13 +135,25 @@ final class RunCommand implements Callable<Integer> {
         tell(result, simulation, used, (System.nanoTime() - start) / 1e9);
         json.result().put("algorithm", algorithm).put("seed", used).put("trace", split == null ? out : split.toString())
                 .setAll(ResultJson.of(result));
-        return json.finish((result.failure().isEmpty() ? ExitCode.AS_EXPECTED : ExitCode.WRONG).status());
+        Optional<OutsideModelRun> outside =
+                OutsideModelRun.of(simulation, () -> new SpecFolders(List.of(new SpecsOption().folder(List.of(algorithm)))));
+        outside.ifPresent(run -> {
+            run.lines().forEach(console()::println);
+            console().flush();
+            run.lines().forEach(json.result().putArray("outsideModel")::add);
+        });
+        boolean isHarmed = result.failure().isPresent() || outside.filter(OutsideModelRun::isHarmed).isPresent();
+        return json.finish((isHarmed ? ExitCode.WRONG : ExitCode.AS_EXPECTED).status());
+    }
+
+    private PrintWriter console() {
+        return "-".equals(out) ? spec.commandLine().getErr() : json.text();
     }
 
     /** Tells how the run went, and how its trace is replayed. */
     private void tell(SimulationResult<?> result, Simulation<?, ?> simulation, long used, double seconds) {
         boolean toFile = !"-".equals(out);
-        PrintWriter console = !toFile ? spec.commandLine().getErr() : json.text();
+        PrintWriter console = console();
         console.printf("%s: seed %d, %,d events in %.1f s (%,.0f a second), %,d crashes, %,d messages lost, ended: %s%n",
                 algorithm, used, result.events(), seconds, result.events() / Math.max(seconds, 1e-9), result.crashes(),
                 result.lost(), result.ending().name().toLowerCase(Locale.ROOT));

@@ -311,7 +311,7 @@ class CommandsTest {
         "run synod --out F --nodes 0                 | nodes",
         "run synod --out F --steps 0                 | at least one step",
         "run synod --out F --faults rain=1           | names no fault",
-        "run ricart-agrawala --out F --faults loss=0.1 | reliable",
+        "run ricart-agrawala --out F --faults partition=0.1 | reliable",
         "run synod --out F --policy lazy             | restless",
         "run synod --out F --mutant perfect          | forgetsThePromiseOnRestart",
         "run synod --out F --option colour=red       | colour",

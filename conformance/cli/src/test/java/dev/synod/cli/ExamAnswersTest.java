@@ -10,6 +10,8 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands that answer an exercise lead to a run that shows the answer. */
 @NullMarked
@@ -19,6 +21,29 @@ class ExamAnswersTest {
 
     @TempDir
     Path folder;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ricart-agrawala  | 2 | duplication=0.1 | violated: MutualExclusion, first by event 34
+            ricart-agrawala  | 1 | loss=0.1        | stuck: after 29 events
+            chandy-lamport   | 1 | loss=0.3        | stuck: after
+            """)
+    void aFaultOutsideTheModelShowsItsHarm(String algorithm, int seed, String faults, String harm) {
+        Path trace = folder.resolve("run.ndjson");
+
+        assertThat(CommandRun.of(List.of("run", algorithm, "--faults", faults, "--seed", seed, "--out", trace))
+                .ending(1)).contains("outside the system model", harm);
+        assertThat(CommandRun.of(List.of("replay", trace, "--specs", SPECS)).status()).isIn(1, 3);
+    }
+
+    @Test
+    void aTraceOutsideTheModelIsUnknownEvenIfNoFaultStruck() {
+        Path trace = folder.resolve("run.ndjson");
+        List<Object> run = List.of("run", "chang-roberts", "--faults", "loss=0.000001", "--seed", 1, "--out", trace);
+
+        assertThat(CommandRun.of(run).ending(0)).contains("not violated in this run").doesNotContain("stuck");
+        assertThat(CommandRun.of(List.of("replay", trace, "--specs", SPECS)).ending(3)).contains("system model");
+    }
 
     @Test
     void aSelectedModelThatFailsAsExpectedPrintsTheCommandForItsRunEachTime() throws IOException {

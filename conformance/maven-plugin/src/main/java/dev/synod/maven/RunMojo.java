@@ -5,10 +5,12 @@ import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.simulation.SimulationResult;
+import dev.synod.step.OutsideModelRun;
 import dev.synod.tlc.Words;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -68,9 +70,13 @@ public final class RunMojo extends AbstractAlgorithmMojo {
         }
         getLog().info(provider.name() + ": seed " + used + ", " + Words.of(result.events(), "event"));
         getLog().info("trace: " + Words.path(trace) + "; validate it with: mvn synod:replay -Dsynod.trace=" + Words.shell(trace));
+        Optional<OutsideModelRun> outside = OutsideModelRun.of(simulation, this::specFolders);
+        outside.ifPresent(run -> run.lines().forEach(getLog()::warn));
         if (result.failure().isPresent()) {
             throw new MojoFailureException(provider.name() + " failed at " + result.failure().get().node() + " in "
                     + result.failure().get().action() + ": " + result.failure().get().reason());
+        } else if (outside.filter(OutsideModelRun::isHarmed).isPresent()) {
+            throw new MojoFailureException(provider.name() + " does not tolerate the faults " + faults);
         }
     }
 }

@@ -61,7 +61,14 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
 
     /** Returns a result with its warnings. */
     public static ValidatedTrace of(ReplayResult result, List<Finding> warnings) {
-        return new ValidatedTrace(result, result.trace(), warnings, null, Cause.NONE);
+        ValidatedTrace trace = new ValidatedTrace(result, result.trace(), warnings, null, Cause.NONE);
+        // A lost message may look like a slow one, but the specification says nothing about such a run.
+        boolean isAccepted = result.verdict() instanceof Verdict.Ok || result.verdict() instanceof Verdict.Known;
+        if (isAccepted && result.header() != null && result.header().source().containsKey("outsideModel")) {
+            Verdict unknown = new Verdict.Unknown("the run was made with faults outside the system model", List.of());
+            return of(trace.copy(result.trace(), unknown, result.events(), result.warnings()), warnings);
+        }
+        return trace;
     }
 
     /** Returns the result for a trace that cannot be read. */

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What goes wrong in a simulation, and how often. {@link #parse} reads what {@link #toString} writes.
@@ -131,7 +132,8 @@ public record FaultPlan(double loss, double duplication, Ticks delay, double cra
     }
 
     /**
-     * Reads a plan for those machines: {@code all} is every fault that can happen to them.
+     * Reads a plan for those machines: {@code all} is every fault that can happen to them. If loss or duplication is named, it also
+     * happens to the messages of a reliable network; the trace of such a run is never valid.
      *
      * @throws IllegalArgumentException if it is no plan, or names a fault that cannot happen to them
      */
@@ -162,6 +164,13 @@ public record FaultPlan(double loss, double duplication, Ticks delay, double cra
         return !ensemble.network().inRounds();
     }
 
+    /** Returns the faults of messages that the algorithm's network rules out, such as "loss"; empty if there is none. */
+    String outsideModel(Ensemble<?, ?> ensemble) {
+        return !ensemble.network().isReliable() ? ""
+                : String.join(" or ", Stream.of(loss > 0 ? "loss" : "", duplication > 0 ? "duplication" : "")
+                        .filter(name -> !name.isEmpty()).toList());
+    }
+
     void checkPossible(Ensemble<?, ?> ensemble) {
         String name = ensemble.algorithm().name();
         if (crash > 0 && !ensemble.crashes()) {
@@ -186,9 +195,12 @@ public record FaultPlan(double loss, double duplication, Ticks delay, double cra
                     + " runs in synchronous rounds, in which a node that crashes stops forever"
                     + "; run it with the fault crash instead of stops.");
         }
-        if (ensemble.network().isReliable() && (loss > 0 || duplication > 0 || partition > 0)) {
+        if (ensemble.network().isReliable() && partition > 0) {
             throw new IllegalArgumentException("Algorithm " + name + " is made for a network that is reliable; run it"
-                    + " without the faults loss, duplication and partition. Delays are possible, however long.");
+                    + " without the fault partition. Delays are possible, however long.");
+        } else if (!outsideModel(ensemble).isEmpty() && (!comesBack(ensemble) || ensemble.network().isShared())) {
+            throw new IllegalArgumentException("Algorithm " + name + (comesBack(ensemble) ? " shares memory" : " runs in synchronous rounds")
+                    + ", which is reliable; run it without the faults loss and duplication.");
         }
         if (!comesBack(ensemble) && !downtime.equals(NONE.downtime)) {
             throw new IllegalArgumentException("Algorithm " + name + " runs in synchronous rounds, in which a node that has"

@@ -67,6 +67,8 @@ final class Run<S extends Record, M> {
     private final List<Node> nodes = new ArrayList<>();
     /** Whether no message is lost or repeated; then which may arrive depends on those under way. */
     private final boolean reliable;
+    /** Whether the plan loses or repeats messages all the same. */
+    private final boolean spoils;
     private final Chance travels;
     private final Chance crashes;
     private final Chance partitions;
@@ -123,6 +125,7 @@ final class Run<S extends Record, M> {
         this.travels = chance.split("network");
         this.network = ensemble.start(true);
         this.reliable = !network.repeats();
+        this.spoils = !faults.outsideModel(ensemble).isEmpty();
         this.written = VectorClock.zero(ensemble.nodes());
         this.crashes = chance.split("crashes");
         this.partitions = chance.split("partitions");
@@ -326,8 +329,9 @@ final class Run<S extends Record, M> {
         node.state = transition.step().next();
         node.clock = clock;
         taken.get(transition.action().name())[0]++;
+        List<Letter> travelling = spoils && now < faultsEnd ? spoiled(leaving) : leaving;
         if (reliable) {
-            network = network.step(node.index, letters, leaving);
+            network = network.step(node.index, letters, travelling);
         }
         boolean betrays = node.machine.traitorAction().equals(Optional.of(transition.action()));
         traitors = treason.after(traitors, node.index, betrays, letters, leaving);
@@ -337,7 +341,7 @@ final class Run<S extends Record, M> {
             nodes.stream().filter(other -> other != node && !leaving.isEmpty())
                     .forEach(other -> plan(now, What.NEWS, other.index));
         } else {
-            leaving.forEach(letter -> send(node, letter));
+            travelling.forEach(letter -> send(node, letter));
         }
         if (events >= steps || untilDone && done()) {
             over = true;
@@ -346,6 +350,19 @@ final class Run<S extends Record, M> {
         if (node.doomed && !node.stopped && !node.hasBetrayed() && !transition.action().isEnvironment() && !over) {
             node.crash();
         }
+    }
+
+    /** Loses and duplicates messages before a reliable network gets them, so that it keeps its order for those that remain. */
+    private List<Letter> spoiled(List<Letter> leaving) {
+        List<Letter> travelling = new ArrayList<>();
+        for (Letter letter : leaving) {
+            List<Integer> copies = faults.delays(travels);
+            copies.forEach(copy -> travelling.add(letter));
+            lost += copies.isEmpty() ? 1 : 0;
+            // Each copy will count as sent, and a lost message would not.
+            sent += 1 - copies.size();
+        }
+        return travelling;
     }
 
     private void send(Node from, Letter letter) {

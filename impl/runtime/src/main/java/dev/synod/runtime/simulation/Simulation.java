@@ -160,6 +160,9 @@ public final class Simulation<S extends Record, M> {
         source.put("runtime", Value.of("simulation"));
         source.put("seed", Value.of(seed));
         source.put("faults", Value.of(plan.toString()));
+        if (!plan.outsideModel(ensemble).isEmpty()) {
+            source.put("outsideModel", Value.of(plan.outsideModel(ensemble)));
+        }
         source.put("policy", Value.of(policy));
         source.put("nodes", Value.of(nodes));
         source.put("steps", Value.of(steps));
@@ -253,6 +256,10 @@ public final class Simulation<S extends Record, M> {
                     + " noticed.");
         }
         faults.checkPossible(network);
+        if (!faults.outsideModel(network).isEmpty()) {
+            throw new IllegalArgumentException("A synchronizer is made for a network that is reliable; run it without the faults"
+                    + " loss and duplication.");
+        }
         return faults;
     }
 

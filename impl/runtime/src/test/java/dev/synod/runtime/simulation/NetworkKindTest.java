@@ -212,12 +212,10 @@ class NetworkKindTest {
     @Test
     void faultsThatCannotHappenAreReportedAndLeftOutOfAll() {
         Ensemble<?, ?> reliable = Simulation.of(new Provider(NetworkKind.RELIABLE, false)).ensemble();
-        for (String fault : List.of("loss=0.1", "duplication=0.1", "partition=0.1")) {
-            assertThatThrownBy(() -> FaultPlan.parse(fault, reliable)).isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("choosy").hasMessageContaining("loss, duplication and partition");
-            assertThatThrownBy(() -> Simulation.of(new Provider(NetworkKind.FIFO, false))
-                    .faults(FaultPlan.parse(fault)).run()).isInstanceOf(IllegalArgumentException.class);
-        }
+        assertThatThrownBy(() -> FaultPlan.parse("partition=0.1", reliable)).isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("choosy").hasMessageContaining("without the fault partition");
+        assertThatThrownBy(() -> Simulation.of(new Provider(NetworkKind.FIFO, false))
+                .faults(FaultPlan.parse("partition=0.1")).run()).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> FaultPlan.parse("crash=0.1", reliable)).hasMessageContaining("no action for a crash");
         assertThat(FaultPlan.parse("all", reliable)).hasToString("delay=1..20");
         assertThat(FaultPlan.parse("all", Simulation.of(new Provider(NetworkKind.LOSSY, true)).ensemble()))
