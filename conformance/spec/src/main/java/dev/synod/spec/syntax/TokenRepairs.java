@@ -39,16 +39,10 @@ final class TokenRepairs {
         this.near = OFFSETS.stream().map(offset -> stop + offset).filter(index -> index > 0 && index < lexemes.size()).toList();
     }
 
-    /** Tries the changes that leave little doubt: a repeated token, a definition without a name, and a token taken for another. */
+    /** Tries the likeliest changes: a repeated token, a definition without a name, and a token taken for another. */
     Optional<Slip> ofConfusion() {
-        return first(near.stream().flatMap(this::repeated)).or(() -> first(near.stream().flatMap(this::named))).or(this::ofReplacement);
-    }
-
-    /** A replacement is stated as a fact only if no other one makes the text parse. */
-    private Optional<Slip> ofReplacement() {
-        List<Slip> fitting = fitting(near.stream().flatMap(this::replaced)).limit(2).toList();
-        return fitting.stream().findFirst().map(slip -> fitting.size() == 1 ? slip
-                : guess(slip.at(), slip.message().replaceFirst("(.*) is expected (.*)", "Is $1 meant $2?")));
+        return first(near.stream().flatMap(this::repeated)).or(() -> first(near.stream().flatMap(this::named)))
+                .or(() -> first(near.stream().flatMap(this::replaced)));
     }
 
     /** Many changes of one token make a text parse, and few make it valid. So such a change is only a question. */
@@ -91,12 +85,8 @@ final class TokenRepairs {
     }
 
     private Optional<Slip> first(Stream<Repair> repairs) {
-        return fitting(repairs).findFirst();
-    }
-
-    private Stream<Slip> fitting(Stream<Repair> repairs) {
         return repairs.limit(MOST_TOKENS_PARSED / lexemes.size()).filter(repair -> ParseFailure.of(repair.changed()).isEmpty())
-                .map(Repair::slip);
+                .map(Repair::slip).findFirst();
     }
 
     private Stream<Repair> repeated(int index) {
@@ -133,13 +123,13 @@ final class TokenRepairs {
         return meant.stream().filter(right -> !right.equals("==") || mayDefine(index)).map(right -> {
             List<Lexeme> changed = new ArrayList<>(lexemes);
             changed.set(index, Lexemes.single(right).movedTo(wrong.line(), wrong.column()));
-            String remedy = "Write " + right;
+            String question = "Is `" + right + "` meant instead of " + wrong.quoted() + "?";
             if (right.equals("==")) {
-                remedy = "To define an operator, write == after its name. A single = compares";
+                question += " To define an operator, write == after its name. A single = compares";
             } else if (wrong.is("==")) {
-                remedy = "To compare, or to give a variable its next value, write =. A double == begins a definition";
+                question += " To compare, or to give a variable its next value, write =. A double == begins a definition";
             }
-            return new Repair(changed, new Slip(wrong, "`" + right + "` is expected instead of " + wrong.quoted(), remedy));
+            return new Repair(changed, guess(wrong, question));
         });
     }
 

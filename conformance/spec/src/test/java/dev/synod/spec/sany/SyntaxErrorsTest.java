@@ -41,7 +41,8 @@ class SyntaxErrorsTest {
             A == 1;B(p) p + 1                    ¦ 3:4  ¦ Is `==` missing
             A == 1;;;  == 2                      ¦ 5:3  ¦ this definition has no name
             A == \\E p \\in S p > 1              ¦ 2:15 ¦ Is `:` missing
-            A == \\E p in S : p > 1              ¦ 2:11 ¦ `\\in` is expected instead of `in`
+            A == \\E p in S : p > 1              ¦ 2:11 ¦ Is `\\in` meant instead of `in`?
+            A == CASE x -> TRUE; \\/ y -> FALSE  ¦ 3:7  ¦ meant instead of `->`?
             A == {1, 2 3};B == (                 ¦ 2:12 ¦ Is a comma or an operator missing
             A == x != 3                          ¦ 2:8  ¦ write # or /=
             A == x = 'a'                         ¦ 2:10 ¦ double quotes
