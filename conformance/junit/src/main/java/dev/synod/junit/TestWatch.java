@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.locks.LockSupport;
@@ -26,13 +25,13 @@ final class TestWatch {
     private static final List<TestWatch> RUNNING = new CopyOnWriteArrayList<>();
     private static final InheritableThreadLocal<@Nullable Binding> BINDING = new InheritableThreadLocal<>();
     private static final int GRACE_MILLIS = 200;
+    /** The package whose classes run the tests, in every kind of thread pool. */
+    private static final String JUNIT_TASKS = "org.junit.platform.engine.support.hierarchical.";
 
     private final @Nullable TestWatch outer;
     private final TraceRecorder recorder;
     private final Incidents incidents;
     private final boolean parallel;
-    /** The pool in which JUnit runs parallel tests; null if it has none. */
-    private volatile @Nullable ForkJoinPool pool;
     private Set<Thread> earlierThreads = Set.of();
     /** Whether a scheduler runs the test, which reports exceptions itself. */
     volatile boolean scheduled;
@@ -41,8 +40,9 @@ final class TestWatch {
     private record Binding(TestWatch watch, Thread thread, @Nullable Binding previous) {
         /** Returns whether the current thread is another of JUnit's own, which its pool happened to start during the test. */
         boolean isAccidental() {
-            return Thread.currentThread() instanceof ForkJoinWorkerThread current && !current.equals(thread)
+            boolean inSamePool = Thread.currentThread() instanceof ForkJoinWorkerThread current
                     && thread instanceof ForkJoinWorkerThread worker && current.getPool().equals(worker.getPool());
+            return !Thread.currentThread().equals(thread) && (inSamePool || isInTaskOfJunit());
         }
     }
 
@@ -55,7 +55,6 @@ final class TestWatch {
 
     void start() {
         earlierThreads = threads();
-        pool = parallel && Thread.currentThread() instanceof ForkJoinWorkerThread worker ? worker.getPool() : null;
         synchronized (TestWatch.class) {
             RUNNING.add(this);
             if (!(Thread.getDefaultUncaughtExceptionHandler() instanceof Handler)) {
@@ -144,6 +143,12 @@ final class TestWatch {
                 : Stream.concat(Stream.of(binding.watch), binding.watch.outerWatches()).filter(RUNNING::contains).findFirst();
     }
 
+    /** Returns whether JUnit has called the current code. A ForkJoin pool also runs what a test forks, such as a parallel stream. */
+    private static boolean isInTaskOfJunit() {
+        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                .takeWhile(type -> !type.equals(ForkJoinTask.class.getName())).anyMatch(type -> type.startsWith(JUNIT_TASKS)));
+    }
+
     private record Handler(Thread.@Nullable UncaughtExceptionHandler previous) implements Thread.UncaughtExceptionHandler {
         @Override
         public void uncaughtException(Thread thread, Throwable exception) {
@@ -184,8 +189,7 @@ final class TestWatch {
             synchronized (TestWatch.class) {
                 Optional<TestWatch> known = current();
                 List<TestWatch> tests = innermost().stream().filter(test -> known.isEmpty() || test.isWithin(known.get())).toList();
-                boolean inPlainTest = known.isEmpty() && Thread.currentThread() instanceof ForkJoinWorkerThread worker
-                        && tests.stream().anyMatch(test -> worker.getPool().equals(test.pool)) && isInTaskOfJunit();
+                boolean inPlainTest = known.isEmpty() && tests.stream().anyMatch(test -> test.parallel) && isInTaskOfJunit();
                 for (TestWatch owner : RUNNING) {
                     Closeable trace = owner.recorder.traceOf(tracer);
                     if (trace != null && !inPlainTest && tests.stream().anyMatch(test -> test.isWithin(owner))) {
@@ -210,12 +214,6 @@ final class TestWatch {
                 owner.recorder.handOver(tracer);
             }
             return own;
-        }
-
-        /** JUnit's pool also runs the tasks that a test forks, such as those of a parallel stream. */
-        private static boolean isInTaskOfJunit() {
-            return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                    .takeWhile(type -> !type.equals(ForkJoinTask.class.getName())).anyMatch(type -> type.startsWith("org.junit.")));
         }
 
         private static @Nullable Closeable bind(TestWatch test, Object tracer, Function<Path, Closeable> open) {

@@ -173,6 +173,31 @@ class ServiceTracerTest {
         assertThat(failuresInParallel(BesideAPlainTest.class)).singleElement().asString().contains("Add @Isolated");
     }
 
+    static class Plain {
+        @Test
+        void finishes() {
+            finish(2).log();
+        }
+    }
+
+    /** As in JUnit's worker_thread_pool, an ordinary thread that starts during this test runs another one. */
+    static class StartsAWorker {
+        @Test
+        @Conforms(specs = SPECS, unseen = "*")
+        void traced() throws InterruptedException {
+            add(1).log();
+            Thread worker = new Thread(() -> Kit.run("junit-jupiter", Plain.class));
+            worker.start();
+            worker.join();
+        }
+    }
+
+    @Test
+    void aStepOfAnotherTestIsNoViolationInAnyPool() {
+        assertThat(failuresInParallel(StartsAWorker.class)).singleElement().asString().contains("Add @Isolated")
+                .doesNotContain("Finish");
+    }
+
     @Isolated
     @Conforms(specs = SPECS, unseen = "*")
     static class Forks {
