@@ -88,7 +88,9 @@ public final class Explanations {
         } else if (result instanceof CheckResult.LimitReached && Objects.requireNonNullElse(outcome.distinct(), 0L) >= MANY_STATES) {
             examine(report, notes, (model, configuration) -> new Growth(model).find());
         }
-        if (checker == ModelChecker.TLC && result instanceof CheckResult.Unsupported) {
+        boolean beyondTlc = result instanceof CheckResult.Unsupported
+                || result instanceof CheckResult.LimitReached && String.valueOf(outcome.message()).contains("32 bits");
+        if (checker == ModelChecker.TLC && beyondTlc) {
             remedy(report).ifPresent(notes::add);
         }
         boolean hasSteps = examined && result.states().size() > 1;

@@ -84,12 +84,13 @@ class AdoptCommandTest {
 
     @Test
     void errorsAndMisleadingResultsAreNotAcceptedAsFailures() throws IOException {
-        write("Tank.tla", TANK + "\nUndefined == <<TRUE>>[level + 1]");
+        write("Tank.tla", TANK + "\nUndefined == <<TRUE>>[level + 1]\nNothing == level = 2");
         write("error.cfg", CONFIG + "2 INVARIANT Undefined");
         write("misspelt.cfg", CONFIG + "2 Capcity = 5 CHECK_DEADLOCK FALSE");
         write("stuck.cfg", CONFIG + 1);
+        write("view.cfg", CONFIG + "2 VIEW Nothing CHECK_DEADLOCK FALSE");
         JsonNode report = new ObjectMapper().readTree(synod(2, "adopt", "", "--accept-failures", "--dry-run", "--json"));
-        assertThat(report.findValuesAsText("status")).containsExactly("unusable", "doubtful", "expected failure");
+        assertThat(report.findValuesAsText("status")).containsExactly("unusable", "unusable", "expected failure", "doubtful");
         assertThat(folder.resolve("manifest.json")).doesNotExist();
     }
 

@@ -131,8 +131,7 @@ class EveryEntryPointTest {
                     .without("opening a file runs no Java override", "override"),
             new Column("explore", () -> withAlgorithm(
                     command("explore chang-roberts --nodes 2 --option identities=1,2 --no-tlc --specs " + SPECS).run())).ofAlgorithm(),
-            new Column("audit", EveryEntryPointTest::audit).checking()
-                    .warning("its manifest pins the result", "ignored-value", "lost-override"),
+            new Column("audit", EveryEntryPointTest::audit).checking(),
             new Column("grade", EveryEntryPointTest::grade).without("a student hands in no configuration", "cfg")
                     .without("a submission may use only the modules that its lab allows", "library", "override"),
             new Column("@Conforms", () -> junit("conforms", TraceRecorder.class.getName())),
@@ -171,6 +170,8 @@ class EveryEntryPointTest {
         Set<FindingKind> kinds = EnumSet.range(FindingKind.STALE_TRANSLATION, FindingKind.NOT_HONOURED);
         // It matters only for liveness; StaleSourcesTest has it.
         kinds.remove(FindingKind.LOST_FAIRNESS);
+        // They take the way of ambiguous-name; HiddenTranslationTest has them.
+        kinds.removeAll(List.of(FindingKind.IGNORED_TEXT, FindingKind.TRANSLATOR_WARNING));
         // Only the checkers refuse it; BeginnersMistakesTest has it.
         kinds.remove(FindingKind.WRONG_LEVEL);
         // The provers give it in the row "override".

@@ -8,6 +8,7 @@ import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
+import dev.synod.tlc.check.Vacuity;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.SearchMode;
@@ -32,6 +33,7 @@ class CheckedModelsTest {
 
     @TempDir
     private Path folder;
+    private boolean strict;
 
     @AfterAll
     static void stop() {
@@ -48,6 +50,7 @@ class CheckedModelsTest {
                 Tick == x = {} /\\ n = 0 /\\ n' = 1 /\\ x' = x
                 Pick == n = 0 /\\ n' = n /\\ \\E p \\in P : x' = {p}
                 Spec == x = {} /\\ n = 0 /\\ [][Tick \\/ Pick]_<<x, n>> /\\ WF_x(Pick)
+                Endless == x = P /\\ n = 0 /\\ [][x' = x /\\ n' = n + 1]_<<x, n>>
                 Assuming == Spec /\\ □(n = 0)
                 First == CHOOSE p \\in P : TRUE
                 OnlyFirst == x \\subseteq {First}
@@ -72,7 +75,8 @@ class CheckedModelsTest {
                 + "CONSTANT P = {p, q} CHECK_DEADLOCK FALSE " + config);
         Model model = new Model("m/M", module, file, new SearchMode.Exhaustive(), Expectation.success(), Optional.of(Duration.ofSeconds(1)),
                 Optional.empty(), false, Optional.of(folder.resolve("manifest.json")).filter(manifest -> pinned));
-        return new Checker(CheckSettings.defaults(folder.resolve("work")), CheckListener.NONE).in(MACHINES).check(List.of(model))
+        return new Checker(CheckSettings.defaults(folder.resolve("work")), CheckListener.NONE)
+                .analyzing(Vacuity.of(false, strict)).in(MACHINES).check(List.of(model))
                 .models().get(0);
     }
 
@@ -102,19 +106,33 @@ class CheckedModelsTest {
             UNEXPECTED | INVARIANT OnlyFirst SYMMETRY Alike
             UNEXPECTED | INVARIANT Unticked VIEW OnlyX
             UNEXPECTED | INVARIANT OnlyFirst VIEW Blind CONSTRAINT Shallow
+            UNEXPECTED | PROPERTY Picks VIEW OnlyX
+            UNUSABLE   | CONSTANT Frist = p
             """)
     void pinnedResultHidesNoViolation(ModelVerdict verdict, String config) throws IOException, InterruptedException {
         assertThat(check(config, true).verdict()).isEqualTo(verdict);
     }
 
     @Test
+    void anUnconfirmedResultStandsAsLimitedIfItIsPinnedAndTheCheckIsNotStrict() throws Exception {
+        String config = "SPECIFICATION Endless VIEW Leveled CONSTRAINT Shallow";
+        for (boolean cached : new boolean[] {false, true}) {
+            ModelReport report = check(config + " PROPERTY Picks", true);
+            assertThat(report.upToDate()).isEqualTo(cached);
+            assertThat(report.limited()).as(report.toString()).isTrue();
+        }
+        strict = true;
+        assertThat(check(config + " PROPERTY Picks", true).verdict()).isEqualTo(ModelVerdict.UNDECIDED);
+    }
+
+    @Test
     void pinnedResultPassesWithWarningsAlsoFromTheCache() throws IOException, InterruptedException {
         for (boolean cached : new boolean[] {false, true}) {
-            ModelReport report = check("SPECIFICATION Lean CONSTANT Frist = p PROPERTY Unticked SYMMETRY Alike", true);
+            ModelReport report = check("SPECIFICATION Lean PROPERTY Unticked SYMMETRY Alike", true);
 
             assertThat(report.upToDate()).isEqualTo(cached);
             assertThat(report.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
-            assertThat(report.outcome().orElseThrow().warnings().toString()).contains("is not valid", "Frist", "initial states only");
+            assertThat(report.outcome().orElseThrow().warnings().toString()).contains("is not valid", "initial states only");
         }
     }
 }

@@ -16,7 +16,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -41,14 +43,18 @@ public final class ModuleChecks {
     public static List<Finding> of(ResolvedSpec spec, Path module, List<Path> library, boolean fairness,
             List<TranslationAcceptance> accepted) {
         List<Finding> found = new ArrayList<>();
+        Map<String, String> texts = new LinkedHashMap<>();
+        spec.sources().forEach((name, lines) -> texts.put(name + ".tla", String.join("\n", lines)));
         spec.sources().forEach((name, lines) -> {
-            if (lines.stream().anyMatch(line -> line.contains("TRANSLATION") || line.contains("--algorithm") || line.contains("--fair"))) {
+            // With a translation in memory, the parser has read the marks in capitals.
+            if (lines.stream().anyMatch(line -> line.contains("TRANSLATION") || line.contains("--algorithm") || line.contains("--fair")
+                    || line.contains("--ALGORITHM") || line.contains("--FAIR"))) {
                 String file = name + ".tla";
                 // The parser may have read a rewritten copy, which lacks the text around the module.
                 found.addAll(Stream.concat(Stream.of(module.resolveSibling(file)),
                                 SharedModules.library(module, library).stream().map(folder -> folder.resolve(file)))
-                        .filter(Files::isRegularFile).findFirst().map(path -> translation(path, fairness, accepted))
-                        .orElseGet(() -> translation(Path.of(file), String.join("\n", lines), fairness, accepted)));
+                        .filter(Files::isRegularFile).findFirst().map(path -> translation(path, fairness, accepted, texts))
+                        .orElseGet(() -> translation(Path.of(file), String.join("\n", lines), fairness, accepted, texts)));
             }
         });
         found.addAll(ofParser(spec));
@@ -64,12 +70,13 @@ public final class ModuleChecks {
 
     /** Returns the findings about the PlusCal translation in one file, which need not parse. */
     public static List<Finding> translation(Path module, boolean fairness) {
-        return translation(module, fairness, List.of());
+        return translation(module, fairness, List.of(), Map.of());
     }
 
-    private static List<Finding> translation(Path module, boolean fairness, List<TranslationAcceptance> accepted) {
+    private static List<Finding> translation(Path module, boolean fairness, List<TranslationAcceptance> accepted,
+            Map<String, String> modules) {
         try {
-            return translation(module, SourceText.read(module), fairness, accepted);
+            return translation(module, SourceText.read(module), fairness, accepted, modules);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -81,8 +88,9 @@ public final class ModuleChecks {
                 .stream().toList();
     }
 
-    private static List<Finding> translation(Path module, String text, boolean fairness, List<TranslationAcceptance> accepted) {
-        return PlusCalModule.of(text).map(read -> new TranslationCheck(Words.path(module), read).findings(fairness, accepted))
+    private static List<Finding> translation(Path module, String text, boolean fairness, List<TranslationAcceptance> accepted,
+            Map<String, String> modules) {
+        return PlusCalModule.of(text).map(read -> new TranslationCheck(Words.path(module), read).findings(fairness, accepted, modules))
                 .orElse(List.of());
     }
 }

@@ -8,6 +8,7 @@ import dev.synod.tlc.Words;
 import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -25,18 +26,23 @@ public final class PlusCalTranslation {
      * Returns the findings about the translations in some modules, and about the acceptances that have no effect.
      *
      * @param configured the acceptances in the model's configuration
-     * @param fairness   whether the translations' fairness conditions matter
+     * @param properties the names that it lists under PROPERTY
      * @param tools      the jar with the translator
      */
-    public static List<Finding> check(Map<Path, String> modules, List<TranslationAcceptance> configured, boolean fairness, URL tools) {
+    public static List<Finding> check(Map<Path, String> modules, List<TranslationAcceptance> configured, List<String> properties,
+            URL tools) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        modules.forEach((path, text) -> texts.put(Words.path(path), text));
         List<Finding> found = new ArrayList<>();
         List<TranslationAcceptance> unused = new ArrayList<>(configured);
-        modules.forEach((path, text) -> {
-            String file = Words.path(path);
+        texts.forEach((file, text) -> {
             List<TranslationAcceptance> own = TranslationAcceptance.in(file, text);
             unused.addAll(own);
             PlusCalModule.of(text, tools).map(module -> new TranslationCheck(file, module)).ifPresent(check -> {
-                found.addAll(check.findings(fairness, configured));
+                found.addAll(check.findings(!properties.isEmpty(), configured, texts));
+                if (!properties.contains("Termination")) {
+                    found.addAll(check.uncheckedTermination());
+                }
                 unused.removeIf(each -> (own.contains(each) || configured.contains(each)) && each.covers(file) && check.differs());
             });
         });

@@ -31,7 +31,7 @@ final class Outline {
         }
     }
 
-    private static List<PlusCalTree> parts(PlusCalTree algorithm) {
+    static List<PlusCalTree> parts(PlusCalTree algorithm) {
         return Stream.concat(Stream.of(algorithm), Stream.of("prcds", "procs").flatMap(algorithm::nodes)).toList();
     }
 

@@ -19,7 +19,7 @@ public record PlusCalSource(String text) {
     private static final Pattern ADDED_LABEL = Pattern.compile("\\bLbl_\\d+(?:\\(self\\))?\\s*==|\\blabelRoot\\b");
     private static final Pattern OPTIONS = Pattern.compile("PlusCal\\s*options[^)]*");
     /** With these options the translator writes files and starts TLC. */
-    private static final Pattern RUNS_TLC = Pattern.compile("-?\\b(?:my)?spec\\b[\\s,]*[^\\s,]*");
+    static final Pattern RUNS_TLC = Pattern.compile("-?\\b(?:my)?spec\\b[\\s,]*[^\\s,]*");
     private static final Pattern GENERATED_NAME = Pattern.compile("\\b(?:Init|Next|Spec|vars)\\b");
     private static final Pattern DEFINITION = Pattern.compile(GENERATED_NAME + "\\s*(?:\\([^()]*\\)\\s*)?==(?!=)");
     private static final Pattern VARIABLE = Pattern.compile("\\bVARIABLES?\\b");

@@ -52,13 +52,26 @@ record PlusCalTree(String kind, Map<String, List<Object>> fields) {
         if (region != null) {
             Object begin = Origins.get(region, "getBegin");
             fields.put("origin", List.of(Origins.get(begin, "getLine"), Origins.get(begin, "getColumn")));
+            Object end = Origins.get(region, "getEnd");
+            if (end != null) {
+                fields.put("originEnd", List.of(Origins.get(end, "getLine"), Origins.get(end, "getColumn")));
+            }
         }
         return new PlusCalTree(node.getClass().getSimpleName(), fields);
     }
 
     /** Returns the offset at which this statement, process or procedure begins; 0 if that is not known. */
     int start(AsciiText module) {
-        List<Object> origin = fields.get("origin");
+        return offset("origin", module);
+    }
+
+    /** Returns the offset at which it ends; 0 if that is not known. */
+    int end(AsciiText module) {
+        return offset("originEnd", module);
+    }
+
+    private int offset(String field, AsciiText module) {
+        List<Object> origin = fields.get(field);
         return origin == null ? 0 : module.offset((int) origin.get(0), (int) origin.get(1));
     }
 

@@ -3,11 +3,16 @@ package dev.synod.spec.pluscal;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
+import dev.synod.tlc.TlaSource;
 import dev.synod.tlc.Words;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,15 +34,20 @@ public record TranslationCheck(String file, PlusCalModule module) {
 
     /** Does the same, given the acceptances in a configuration. */
     public List<Finding> findings(boolean fairness, List<TranslationAcceptance> configured) {
+        return findings(fairness, configured, Map.of());
+    }
+
+    /** Does the same, given also the texts of a model's modules by their files. They may use the translation's names. */
+    public List<Finding> findings(boolean fairness, List<TranslationAcceptance> configured, Map<String, String> modules) {
         if (module.isUntranslated()) {
             return error().map(error -> List.of(Finding.of(FindingKind.UNTRANSLATED_ALGORITHM, algorithm(), untranslatable(error),
-                    "Correct it" + otherMarks()))).orElseGet(() -> faults(fairness));
+                    "Correct it" + otherMarks()))).orElseGet(() -> faults(fairness, modules));
         } else if (module.source.begin().isEmpty()) {
             return unmarked().stream().toList();
         }
         Optional<Finding> stale = stale(fairness);
         if (stale.isEmpty()) {
-            return faults(fairness);
+            return faults(fairness, modules);
         }
         // An algorithm with an error is accepted only by its fingerprint. It may be meant for another translator.
         Optional<Finding> judged = acceptance(configured).filter(each -> error().isEmpty() || !each.fingerprint().isEmpty())
@@ -69,13 +79,48 @@ public record TranslationCheck(String file, PlusCalModule module) {
         return !module.tokens.isEmpty() && stale(true).isPresent();
     }
 
-    private List<Finding> faults(boolean fairness) {
-        if (!(module.result() instanceof Translator.Translated fresh) || fresh.details().isEmpty()) {
+    /** Returns the warning for a model that does not list Termination, if the module's options ask for that property. */
+    public List<Finding> uncheckedTermination() {
+        return new IgnoredText(file, module).ofTermination();
+    }
+
+    private List<Finding> faults(boolean fairness, Map<String, String> modules) {
+        if (!(module.result() instanceof Translator.Translated fresh)) {
             return List.of();
         }
-        PlusCalTree tree = fresh.details().get().tree();
-        return PlusCalFaults.capturedVariable(tree, algorithm()).map(List::of)
-                .orElseGet(() -> fairness ? PlusCalFaults.lostFairness(tree, algorithm()) : List.of());
+        List<Finding> found = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(fresh.warnings());
+        fresh.details().ifPresent(details -> {
+            PlusCalTree tree = details.tree();
+            found.addAll(PlusCalFaults.capturedVariable(tree, algorithm()).map(List::of)
+                    .orElseGet(() -> fairness ? PlusCalFaults.lostFairness(tree, algorithm()) : List.of()));
+            if (tree.end(module.ascii) > module.start) {
+                found.addAll(new IgnoredText(file, module).findings(tree.end(module.ascii)));
+            }
+            // This warning of the translator does not say which names.
+            if (warnings.removeIf(warning -> warning.contains("symbols were renamed"))) {
+                found.addAll(new NameClashes(file, module, details, extending(modules)).findings());
+            }
+        });
+        warnings.forEach(warning -> found.add(
+                Finding.of(FindingKind.TRANSLATOR_WARNING, algorithm(), "the PlusCal translator warns: " + warning, "")));
+        return found;
+    }
+
+    /** Returns the modules that extend this one, directly or not. */
+    private Map<String, String> extending(Map<String, String> modules) {
+        Map<String, String> found = new LinkedHashMap<>();
+        List<String> files = new ArrayList<>(List.of(file));
+        for (int next = 0; next < files.size(); next++) {
+            String name = files.get(next).replaceAll(".*[/\\\\]|\\.tla$", "");
+            Pattern extendsIt = Pattern.compile("\\bEXTENDS\\s+(?:\\w+\\s*,\\s*)*" + Pattern.quote(name) + "\\b");
+            modules.forEach((other, text) -> {
+                if (extendsIt.matcher(TlaSource.ofModule(text)).find() && found.put(other, text) == null) {
+                    files.add(other);
+                }
+            });
+        }
+        return found;
     }
 
     private Optional<Finding> stale(boolean fairness) {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
 final class Translator {
     static final URL BUNDLED = pcal.Translator.class.getProtectionDomain().getCodeSource().getLocation();
 
+    private static final String WARNING = "Warning:";
     /** Loading takes longer than translating. A loader is used again only after a success, because an error leaves state behind. */
     private static final Map<String, URLClassLoader> IDLE = new ConcurrentHashMap<>();
 
@@ -41,7 +42,8 @@ final class Translator {
      * @param line    the number of that line
      * @param details empty if this release of the translator does not give them
      */
-    record Translated(String header, int line, AsciiText text, List<Token> tokens, Optional<Details> details) implements Result {
+    record Translated(String header, int line, AsciiText text, List<Token> tokens, Optional<Details> details,
+            List<String> warnings) implements Result {
     }
 
     /** The mapping, and the algorithm's tree before and after the translator has made its names unique. */
@@ -93,6 +95,9 @@ final class Translator {
             List<?> printed = (List<?>) Origins.get(translator, "getErrors");
             return new Refused(printed.isEmpty() ? "the translator gives no reason" : printed.get(printed.size() - 1).toString());
         }
+        String[] messages = (String[]) loader.loadClass("util.ToolIO").getMethod("getAllMessages").invoke(null);
+        List<String> warnings = Arrays.stream(messages).map(String::strip).filter(each -> each.startsWith(WARNING))
+                .map(each -> each.substring(WARNING.length()).strip()).toList();
         PlusCalSource fresh = new PlusCalSource(strings.restore(output.replace("\r\n", "\n")));
         AsciiText text = new AsciiText(fresh.translation().map(part -> fresh.text().substring(part.from(), part.to())).orElse(""));
         Optional<Details> details;
@@ -105,7 +110,7 @@ final class Translator {
         Optional<MatchResult> header = fresh.begin();
         int line = (int) fresh.text().substring(0, header.map(MatchResult::end).orElse(0)).lines().count();
         return new Translated(header.map(MatchResult::group).orElse(""), line, text, Token.in(text, new Span(0, text.text.length())),
-                details);
+                details, warnings);
     }
 
     private static Details details(ClassLoader loader, Origins origins, Object algorithm) throws ReflectiveOperationException {

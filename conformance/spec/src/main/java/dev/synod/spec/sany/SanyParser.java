@@ -2,6 +2,7 @@ package dev.synod.spec.sany;
 
 import dev.synod.spec.checks.ModuleChecks;
 import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.library.BundledModules;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.source.UnicodeStrings;
@@ -174,7 +175,8 @@ public final class SanyParser {
 
     /** Returns a finding for each missing or stale PlusCal translation, which is the likely cause of the errors. */
     static List<Finding> translations(ModuleFiles files) {
-        return files.sources().stream().filter(Files::isReadable).flatMap(file -> ModuleChecks.translation(file, false).stream()).toList();
+        return files.sources().stream().filter(Files::isReadable).flatMap(file -> ModuleChecks.translation(file, false).stream())
+                .filter(found -> found.kind() != FindingKind.TRANSLATOR_WARNING).toList();
     }
 
     /** Returns the errors as a message. SANY only prints errors of syntax, and prints and returns those of semantics. */

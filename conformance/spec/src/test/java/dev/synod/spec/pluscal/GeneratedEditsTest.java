@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spec.ModulePrinter;
 import dev.synod.spec.config.SourceText;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
@@ -80,7 +81,9 @@ class GeneratedEditsTest {
                 done++;
                 boolean changes = !translated(edited).flatMap(text -> parsed(subject.file(), text)).equals(stored);
                 boolean noticed = PlusCalModule.of(edited)
-                        .filter(module -> !new TranslationCheck("M.tla", module).findings(true).isEmpty()).isPresent();
+                        .filter(module -> new TranslationCheck("M.tla", module).findings(true).stream()
+                                .anyMatch(found -> found.kind() != FindingKind.TRANSLATOR_WARNING
+                                        && found.kind() != FindingKind.IGNORED_TEXT)).isPresent();
                 counts.merge(kind + (changes ? " changes" : " keeps"), 1, Integer::sum);
                 if (noticed != changes) {
                     wrong.add((changes ? "missed: " : "false alarm: ") + kind + " in\n" + edited);

@@ -113,7 +113,7 @@ class PlusCalModuleTest {
         List<String> contexts = List.of("", "", " (label a, process one)", " (label w, process one, procedure work)",
                 " (process one)",
                 " (label a, process one)", " (label a, process one)", " (label a, process two)", " (label a, process two)");
-        assertThat(new TranslationCheck("M.tla", module(text)).findings(true)).isEmpty();
+        assertThat(new TranslationCheck("M.tla", module(text)).findings(true)).noneMatch(Finding::refuses);
         for (int index = 0; index < contexts.size(); index++) {
             String number = String.valueOf(101 + index);
             Place place = module(text).mapped(find(text, "VARIABLES", number));

@@ -24,10 +24,9 @@ import org.jspecify.annotations.NullMarked;
 /** Turns the result of a model into its entry in a manifest. */
 @NullMarked
 final class ModelEntry {
-    /** Findings that stop a check of an unlisted model or make it search again, and that are only warnings once a result is pinned. */
-    private static final Set<FindingKind> DOUBTS = Set.of(FindingKind.VACUOUS_LIVENESS, FindingKind.PERHAPS_VACUOUS_LIVENESS,
-            FindingKind.IGNORED_VALUE, FindingKind.LOST_OVERRIDE, FindingKind.INVALID_REDUCTION, FindingKind.LIVENESS_UNDER_SYMMETRY,
-            FindingKind.UNCONFIRMED_RESULT);
+    /** Findings about a result that rests on a reduction which is invalid, unsound or untested. */
+    private static final Set<FindingKind> DOUBTS = Set.of(FindingKind.INVALID_REDUCTION, FindingKind.LIVENESS_UNDER_SYMMETRY,
+            FindingKind.UNTESTED_REDUCTION, FindingKind.UNCONFIRMED_RESULT);
     /** Findings because of which a violation may be spurious. */
     private static final Set<FindingKind> DOUBTS_OF_FAILURE =
             Set.of(FindingKind.IGNORED_CONJUNCT, FindingKind.RANDOM_CONSTANT, FindingKind.LOST_FAIRNESS);

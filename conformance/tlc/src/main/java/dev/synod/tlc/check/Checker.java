@@ -363,7 +363,7 @@ public final class Checker {
             boolean excluded = ModelExtras.of(model).exclusion().isPresent();
             return CheckedModel.of(model, excluded ? ModelVerdict.SKIPPED : ModelVerdict.UNUSABLE, model.refusal().get());
         }
-        List<Finding> missing = PinnedProperties.missing(model);
+        List<Finding> missing = PinnedProperties.missing(model, settings.library());
         if (!missing.isEmpty()) {
             return CheckedModel.refused(model, ModelVerdict.UNEXPECTED, missing);
         }
@@ -404,7 +404,8 @@ public final class Checker {
         VacuityRun analyzed = new VacuityRun(optioned.given(), run, settings, inputs,
                 () -> new Review(model, analysis, settings.library()));
         if (!settings.rerun() && recordable) {
-            Optional<ResultCache.Entry> recorded = cache.find(model, inputs);
+            Optional<ResultCache.Entry> recorded = cache.find(model, inputs)
+                    .filter(entry -> !vacuity.isStrict() || Doubts.warning(entry.findings(), FindingKind.UNTESTED_REDUCTION).isEmpty());
             if (recorded.isPresent()) {
                 vacuity.begin(optioned, analyzed, Optional.empty());
                 CheckedModel recalled = CheckedModel.of(model, recorded.get().outcome(), recorded.get().findings(), Optional.empty());
@@ -441,7 +442,7 @@ public final class Checker {
         vacuity.begin(optioned, analyzed, Optional.of(review));
         Attempts attempts = runWithinBudget(optioned, run, log);
         analyzed.searchEnded(attempts.found().reached());
-        if (!stopped && run.search() instanceof Search.Exhaustive && !(mutants && Doubts.hasRecordedResult(model))) {
+        if (!stopped && run.search() instanceof Search.Exhaustive && !mutants) {
             attempts = withValidReductions(optioned, run, attempts, new Reductions(model, review), warnings);
         }
         if (stopped && attempts.result() instanceof CheckResult.ToolCrash) {
@@ -465,8 +466,11 @@ public final class Checker {
             result = new CheckResult.SafetyViolation(part.kind(), review.owner(part.property()), part.behaviour(), part.details());
         }
         warnings.addAll(mutants ? attempts.found().warnings() : review.warnings(found, attempts.found().warnings()));
+        // A mutant that passes has gone unnoticed, whatever the reason.
+        Optional<String> doubt = mutants && outcome.kind() == ResultKind.SUCCESS ? Optional.empty()
+                : review.doubt(optioned.given(), outcome, warnings);
         CheckedModel report = Comparison.judge(CheckedModel.of(model, outcome, warnings, Optional.of(result)),
-                Comparison.Figures.of(attempts.run()), review.doubt(outcome, warnings)).withLog(Optional.of(result.details().log()))
+                Comparison.Figures.of(attempts.run()), doubt).withLog(Optional.of(result.details().log()))
                 .withAlgorithms(review.algorithms());
         if (report.failed()) {
             report = report.with(attempts.found().notes());
@@ -507,37 +511,28 @@ public final class Checker {
         return settings.timeLimit().orElse(first.result().details().statistics().duration().multipliedBy(20).plusMinutes(1));
     }
 
-    /** Repeats a search without the reductions that may have changed its result. Its state space may be far larger. */
+    /** Returns the search that decides a model, which is a second one if the reductions may have changed the result. */
     private Attempts withValidReductions(OptionedModel optioned, ModelRun reduced, Attempts first, Reductions reductions,
             List<Finding> warnings) throws IOException, InterruptedException {
         Model model = optioned.model();
-        Reductions.Plan plan = reductions.plan(first.found(), settings.timeLimit());
+        boolean recorded = Doubts.hasRecordedResult(model);
+        boolean trusted = recorded && !vacuity.isStrict();
+        Reductions.Plan plan = reductions.plan(first.found(), settings.timeLimit(), trusted);
         plan.warning().ifPresent(warnings::add);
         if (plan.dropped().isEmpty()) {
             return first.with(first.note().or(plan::note));
         }
         ModelConfig config = new ModelConfig(model.shortName(), model.config().source(), model.config().line(),
                 Optional.of(reductions.without(plan.dropped())));
-        ModelRun run = runOf(model, config, optioned.options()).timeLimit(limitAfter(first)).build();
-        boolean recorded = Doubts.hasRecordedResult(model);
-        Path log = log(model).resolveSibling(WorkFiles.nameOf(model) + (plan.required() && !recorded ? ".log" : ".unreduced.log"));
-        Attempts second = runWithinBudget(optioned, reduced.folder().map(run::in).orElse(run), log);
-        String dropped = Reductions.named(plan.dropped());
-        boolean unfinished = second.result() instanceof CheckResult.LimitReached;
-        if (recorded && first.result() instanceof CheckResult.Success && second.result() instanceof CheckResult.Success) {
-            // The recorded counts are those of the reduced search.
-            return first.with(Optional.of("a search without " + dropped + " confirmed the result"));
-        }
-        // A postcondition may be about the reduced search, such as its number of states.
-        if (!plan.required() && (unfinished || second.result() instanceof CheckResult.AssumptionFailed)) {
-            warnings.add(Finding.of(FindingKind.UNTESTED_REDUCTION,
-                    "the result assumes that the reduction is valid: a search without " + dropped + " did not confirm it"));
-            return first;
-        }
-        return second.with(Optional.of("searched without " + dropped
-                + plan.note().map(why -> ", because " + why).orElse("")
-                + (unfinished ? "; set a longer time limit, or check a smaller model without " + dropped : "")
-                + second.note().map(note -> "; " + note).orElse("")));
+        boolean replaces = !recorded && plan.suspicion() != Reductions.Suspicion.NONE;
+        Path log = log(model).resolveSibling(WorkFiles.nameOf(model) + (replaces ? ".log" : ".unreduced.log"));
+        return new UnreducedSearch(first, plan, recorded, trusted).decide(byEngine -> {
+            Duration full = limitAfter(first);
+            ModelRun run = runOf(model, config, optioned.options())
+                    .timeLimit(byEngine.filter(brief -> brief.compareTo(full) < 0).orElse(full)).build();
+            return runWithinBudget(optioned, reduced.folder().map(run::in).orElse(run), log,
+                    engine.or(() -> byEngine.map(brief -> EngineRunner.load())));
+        }, warnings);
     }
 
     /** Draws the state graph that TLC wrote, and says where it is. */
@@ -596,13 +591,18 @@ public final class Checker {
     }
 
     private Attempts runWithinBudget(OptionedModel optioned, ModelRun run, Path log) throws IOException, InterruptedException {
+        return runWithinBudget(optioned, run, log, engine);
+    }
+
+    private Attempts runWithinBudget(OptionedModel optioned, ModelRun run, Path log, Optional<EngineRunner> runner)
+            throws IOException, InterruptedException {
         Model model = optioned.model();
         boolean workersAreOpen = parallel && settings.workers().isEmpty() && model.workers().isEmpty()
                 && optioned.options().workers().isEmpty();
         MachineShares.Share share = machines.filter(these -> these.accept(run)).isPresent() ? shares.least(run)
                 : shares.fair(model, run, workersAreOpen);
         shares.reserve(share);
-        Optional<Thread> advising = engine.isPresent() || mutants ? Optional.empty()
+        Optional<Thread> advising = runner.isPresent() || mutants ? Optional.empty()
                 : Optional.of(advice.beside(run, log, note -> tell(() -> listener.note(model, note))));
         try {
             tell(() -> listener.running(model));
@@ -612,7 +612,7 @@ public final class Checker {
             });
             // Unlike TLC's simulation, the engine's has the same result with any number of workers.
             int engineWorkers = workersAreOpen && run.search() instanceof Search.Simulation ? share.cores() : share.workers();
-            return searcher.search(share.applyTo(run), engine, engineWorkers, log, new ProgressListener() {
+            return searcher.search(share.applyTo(run), runner, engineWorkers, log, new ProgressListener() {
                 @Override
                 public void progress(Progress progress) {
                     lastProgress.put(optioned.given(), progress);

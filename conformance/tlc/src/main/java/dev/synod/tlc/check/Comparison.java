@@ -104,7 +104,7 @@ final class Comparison {
         return new Comparison(model, outcome, warnings, figures).compare();
     }
 
-    /** Gives an outcome its verdict and notes. A doubt makes it undecided, unless the user has recorded this result. */
+    /** Gives an outcome its verdict and notes. A doubt makes it undecided, unless the user has recorded this failure. */
     static CheckedModel judge(CheckedModel found, Figures figures, Optional<String> doubt) {
         Model model = found.model();
         Outcome outcome = found.outcome().orElseThrow();
@@ -118,6 +118,9 @@ final class Comparison {
         }
         CheckedModel noted = found.with(notes.stream().map(note -> Finding.of(FindingKind.CHECKER_NOTE, note)).toList())
                 .with(UncheckedModels.note(model, outcome).stream().toList());
+        if (Doubts.warning(found.warnings(), FindingKind.UNTESTED_REDUCTION).isPresent()) {
+            noted = noted.with(List.of(Finding.of(FindingKind.LIMITED_CHECK, ReportTexts.LIMITED + "the reduction was not confirmed")));
+        }
         if (doubt.isPresent() && !Doubts.isPinned(found, compared.verdict())) {
             return noted.judged(ModelVerdict.UNDECIDED, List.of(doubt.get()));
         }

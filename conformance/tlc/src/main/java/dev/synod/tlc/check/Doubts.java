@@ -1,11 +1,16 @@
 package dev.synod.tlc.check;
 
+import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.config.ConfigParser;
 import dev.synod.spec.config.Statements;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.vacuity.Acceptance;
+import dev.synod.tlc.vacuity.ModelFiles;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -16,27 +21,33 @@ final class Doubts {
     private Doubts() {
     }
 
-    /** Returns whether a verdict only confirms a result that the user recorded. It then stands, with TLC's warning beside it. */
+    /** Returns whether a verdict only confirms a failure that the user recorded. It then stands, with the doubt beside it. */
     static boolean isPinned(CheckedModel found, ModelVerdict verdict) {
-        // A recorded success is unconfirmed only if the test of its reduction has met a violation.
-        boolean refuted = found.outcome().orElseThrow().kind() == ResultKind.SUCCESS && reduction(found.warnings()).isPresent();
-        return verdict == ModelVerdict.AS_EXPECTED && hasRecordedResult(found.model()) && !refuted;
+        return verdict == ModelVerdict.AS_EXPECTED && hasRecordedResult(found.model())
+                && found.outcome().orElseThrow().kind() != ResultKind.SUCCESS;
     }
 
+    /** Never decides what is checked: only whether a result stands that the checks could neither confirm nor refute. */
     static boolean hasRecordedResult(Model model) {
         return model.manifest().isPresent() || !model.expectation().equals(Expectation.success());
     }
 
-    /** Returns why a success says nothing about liveness; empty if it does, or if it was recorded. */
-    static Optional<String> vacuity(Model model, List<Finding> warnings) {
-        if (hasRecordedResult(model)) {
+    /** Returns the warning that a success says nothing about liveness. */
+    static Optional<Finding> vacuous(List<Finding> warnings) {
+        return warnings.stream().filter(warning -> warning.kind() == FindingKind.VACUOUS_LIVENESS
+                || warning.kind() == FindingKind.PERHAPS_VACUOUS_LIVENESS).findFirst();
+    }
+
+    /** Returns why a success says nothing about liveness; empty if it does, or if a comment accepts that. */
+    static Optional<String> vacuity(Model model, List<Path> library, List<Finding> warnings) throws IOException {
+        Exercise.Gap gap = vacuous(warnings).map(warning -> Exercise.Gap.of(model.moduleName(), warning)).orElse(null);
+        if (gap == null || new ModelFiles(model, library).accepts(gap)) {
             return Optional.empty();
         }
-        if (warning(warnings, FindingKind.VACUOUS_LIVENESS).isPresent()) {
-            return Optional.of("the liveness properties hold only vacuously: no behaviour of the model is fair. Check that each action"
-                    + " under WF or SF is part of the next-state relation, and that no constraint cuts off every fair behaviour");
-        }
-        return warning(warnings, FindingKind.PERHAPS_VACUOUS_LIVENESS);
+        String why = gap.finding().kind() == FindingKind.PERHAPS_VACUOUS_LIVENESS ? gap.finding().toString()
+                : "the liveness properties hold only vacuously: no behaviour of the model is fair. Check that each action"
+                        + " under WF or SF is part of the next-state relation, and that no constraint cuts off every fair behaviour";
+        return Optional.of(why + ". To accept it, write " + Acceptance.template(gap));
     }
 
     /** Returns why a liveness violation may be none of the PlusCal algorithm. */

@@ -44,8 +44,12 @@ final class PropertyPlace {
     private record Module(List<String> extended, Map<String, Definition> definitions) {}
 
     private PropertyPlace(Path root) {
+        this(root, List.of());
+    }
+
+    private PropertyPlace(Path root, List<Path> library) {
         try {
-            for (Path file : ModuleScan.files(root, List.of())) {
+            for (Path file : ModuleScan.files(root, library)) {
                 String name = name(file);
                 modules.put(name, module(name, TlaSource.ofModule(SourceText.read(file))));
             }
@@ -106,6 +110,20 @@ final class PropertyPlace {
     static boolean uses(Path root, String name, String word) {
         return Files.isRegularFile(root)
                 && new PropertyPlace(root).reached(name(root), name).stream().anyMatch(definition -> definition.body().contains(word));
+    }
+
+    /** Returns whether a name may be that of a part of one of some properties. In doubt it may. */
+    static boolean mayBePart(Path root, List<Path> library, List<String> properties, String part) {
+        PropertyPlace text = new PropertyPlace(root, library);
+        String last = part.substring(part.lastIndexOf('!') + 1);
+        Pattern word = Pattern.compile("\\b" + last + "\\b");
+        for (String property : properties) {
+            Set<Definition> reached = text.reached(name(root), property);
+            if (reached.isEmpty() || reached.stream().anyMatch(definition -> word.matcher(definition.body()).find())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static String name(Path file) {

@@ -22,29 +22,38 @@ import org.jspecify.annotations.NullMarked;
 final class Reductions {
     private static final long STEPS = 1_500_000;
     private static final Duration TIME = Duration.ofSeconds(15);
-    /** Large suites record their results, so these get a brief test. */
-    private static final long STEPS_IF_RECORDED = 15_000;
-    private static final Duration TIME_IF_RECORDED = Duration.ofSeconds(3);
 
     /**
      * What to do with a result.
      *
-     * @param dropped  the reductions without which to search again; empty if the result stands
-     * @param required whether the model is undecided if that search reaches a limit
+     * @param dropped the reductions without which to search again; empty if the result stands
      */
-    record Plan(Set<Keyword> dropped, boolean required, Optional<Finding> warning, Optional<String> note) {
-        static final Plan NONE = new Plan(Set.of(), false, Optional.empty(), Optional.empty());
+    record Plan(Set<Keyword> dropped, Suspicion suspicion, Optional<Finding> warning, Optional<String> note) {
+        static final Plan NONE = new Plan(Set.of(), Suspicion.NONE, Optional.empty(), Optional.empty());
+
+        /** Returns whether the result stands unconfirmed, given whether the user vouches for it. */
+        boolean mayStand(boolean trusted) {
+            return suspicion == Suspicion.NONE || suspicion == Suspicion.UNSOUND && trusted;
+        }
+    }
+
+    /** What speaks against a result. It decides the verdict if the search without the reductions cannot finish. */
+    enum Suspicion {
+        /** Nothing, so the result stands as limited. */
+        NONE,
+        /** The reduction may have changed it. Only a recorded result stands, as limited. */
+        UNSOUND,
+        /** The test has met a violation, so no result stands. */
+        VIOLATED
     }
 
     private final Review review;
     private final Statements config;
-    private final boolean recorded;
     private final Set<Keyword> used = EnumSet.of(Keyword.SYMMETRY, Keyword.VIEW);
 
     Reductions(Model model, Review review) {
         this.review = review;
         this.config = ConfigParser.parse(model.config().text());
-        this.recorded = Doubts.hasRecordedResult(model);
         used.removeIf(keyword -> config.names(keyword.name()).isEmpty());
     }
 
@@ -62,7 +71,7 @@ final class Reductions {
     }
 
     /** Judges a result. A safety counterexample stands, because TLC has followed it step by step; if it cannot, it crashes. */
-    Plan plan(RunResult found, Optional<Duration> timeLimit) throws InterruptedException {
+    Plan plan(RunResult found, Optional<Duration> timeLimit, boolean trusted) throws InterruptedException {
         CheckResult result = found.result();
         if (used.isEmpty() || !(result instanceof CheckResult.Success || result instanceof CheckResult.LivenessViolation
                 || result instanceof CheckResult.ToolCrash)) {
@@ -87,19 +96,20 @@ final class Reductions {
         if (view != ModelFacts.View.REDUCING_WITH_LEVEL || !plan.dropped().contains(Keyword.VIEW)) {
             return plan;
         }
-        return new Plan(Set.of(), false, !plan.required() ? plan.warning() : plan.warning().map(Finding::toString).or(plan::note)
-                .map(why -> Finding.of(FindingKind.UNCONFIRMED_RESULT, "the result is not confirmed: " + why
-                        + ". The VIEW uses TLCGet, so the model cannot be searched without it; list all variables in it")),
-                Optional.empty());
+        String why = plan.warning().map(Finding::toString).or(plan::note).orElseThrow();
+        Finding unconfirmed = Finding.of(plan.mayStand(trusted) ? FindingKind.UNTESTED_REDUCTION : FindingKind.UNCONFIRMED_RESULT,
+                "the result is not confirmed: " + why
+                        + ". The VIEW uses TLCGet, so the model cannot be searched without it; list all variables in it");
+        return new Plan(Set.of(), plan.suspicion(), Optional.of(unconfirmed), Optional.empty());
     }
 
     /** Nothing is known of the VIEW then, and the model may be another one without it. So only TLC's own warning is acted on. */
     private Plan withoutEngine(RunResult found) {
-        boolean again = !recorded && warnsOfSymmetry(found);
+        boolean again = warnsOfSymmetry(found);
         if (again) {
             used.remove(Keyword.SYMMETRY);
         }
-        return new Plan(again ? Set.of(Keyword.SYMMETRY) : Set.of(), true,
+        return new Plan(again ? Set.of(Keyword.SYMMETRY) : Set.of(), Suspicion.UNSOUND,
                 untested("the result assumes that the reduction by " + named(used) + " is valid, which was not tested: "
                         + review.failure()).filter(warning -> !used.isEmpty()),
                 Optional.of("TLC's liveness check is unsound with SYMMETRY").filter(note -> again));
@@ -112,34 +122,25 @@ final class Reductions {
     private Plan judge(RunResult found, Optional<Duration> timeLimit) throws InterruptedException {
         if (warnsOfSymmetry(found)
                 || review.facts().map(ModelFacts::checksLiveness).orElse(!config.names("PROPERTY").isEmpty())) {
-            return underLiveness();
+            return new Plan(used, Suspicion.UNSOUND, Optional.empty(), Optional.of("TLC's liveness check is unsound with " + named(used)));
         }
-        Duration time = recorded ? TIME_IF_RECORDED : TIME.plus(found.result().details().statistics().duration());
+        Duration time = TIME.plus(found.result().details().statistics().duration());
         Duration allowed = timeLimit.filter(limit -> limit.compareTo(time) < 0).orElse(time);
         ReductionTest test = test(EnumSet.of(Keyword.SYMMETRY, Keyword.VIEW), allowed);
         return switch (test.verdict()) {
-            case PASSED -> recorded ? Plan.NONE
-                    : new Plan(Set.of(), false, Optional.empty(), Optional.of(named(used) + " passed the test on " + test.detail()));
+            case PASSED -> new Plan(Set.of(), Suspicion.NONE, Optional.empty(),
+                    Optional.of(named(used) + " passed the test on " + test.detail()));
             case INVALID -> invalid(test, allowed);
-            case UNTESTED -> new Plan(recorded ? Set.of() : used, false,
+            case UNTESTED -> new Plan(used, Suspicion.NONE,
                     untested("the engine cannot test " + named(used) + ": " + test.detail()), Optional.empty());
         };
-    }
-
-    private Plan underLiveness() {
-        if (!recorded) {
-            return new Plan(used, true, Optional.empty(), Optional.of("TLC's liveness check is unsound with " + named(used)));
-        }
-        // TLC itself warns about SYMMETRY.
-        return new Plan(Set.of(), false, untested("TLC's liveness check is unsound with VIEW, and may miss a violation or invent one")
-                .filter(warning -> used.contains(Keyword.VIEW)), Optional.empty());
     }
 
     private Plan invalid(ReductionTest test, Duration time) throws InterruptedException {
         // A valid VIEW is kept, because the model may be infinite without it.
         boolean viewIsValid = used.size() > 1 && test(Set.of(Keyword.VIEW), time).verdict() == ReductionTest.Verdict.PASSED;
         Set<Keyword> blamed = viewIsValid ? Set.of(Keyword.SYMMETRY) : used;
-        return new Plan(blamed, !recorded || test.violated(),
+        return new Plan(blamed, test.violated() ? Suspicion.VIOLATED : Suspicion.UNSOUND,
                 Optional.of(Finding.of(FindingKind.INVALID_REDUCTION,
                         "the reduction by " + named(blamed) + " is not valid: " + test.detail())), Optional.empty());
     }
@@ -147,7 +148,7 @@ final class Reductions {
     private ReductionTest test(Set<Keyword> reductions, Duration time) throws InterruptedException {
         Optional<ModelFacts> facts = review.facts();
         return facts.isEmpty() ? new ReductionTest(ReductionTest.Verdict.UNTESTED, review.failure())
-                : facts.get().test(reductions, recorded ? STEPS_IF_RECORDED : STEPS, time);
+                : facts.get().test(reductions, STEPS, time);
     }
 
     private static Optional<Finding> untested(String message) {

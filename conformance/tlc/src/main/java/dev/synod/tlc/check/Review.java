@@ -82,13 +82,13 @@ final class Review {
 
     /** Checks the PlusCal translations of a model, with the translator of the tools that will check it, and analyzes it meanwhile. */
     List<Finding> translations(Model given, TlaTools tools) throws IOException {
-        boolean fairness = !ConfigFile.parse(given.config().text()).properties().isEmpty();
+        List<String> properties = ConfigFile.parse(given.config().text()).properties();
         Map<Path, String> modules = new LinkedHashMap<>();
         ModuleScan.texts(given.module(), library).forEach((file, text) -> modules.put(original(given, file), text));
         URL translator = tools.classPath().toUri().toURL();
         List<TranslationAcceptance> accepted = TranslationAcceptance.in(given.config().place(), given.config().text());
         CompletableFuture<List<Finding>> found =
-                CompletableFuture.supplyAsync(() -> PlusCalTranslation.check(modules, accepted, fairness, translator));
+                CompletableFuture.supplyAsync(() -> PlusCalTranslation.check(modules, accepted, properties, translator));
         algorithms = PlusCalModules.of(modules);
         facts();
         try {
@@ -114,11 +114,11 @@ final class Review {
     }
 
     /**
-     * Returns why the model is unusable: its configuration has a line that would not take effect. A recorded result gets a warning, and the
+     * Returns why the model is unusable: its configuration has a line that would not take effect. The
      * other errors are left to the checker, whose result a report must have.
      */
     List<Finding> refusal() {
-        return Doubts.hasRecordedResult(model) ? List.of() : findings().stream()
+        return findings().stream()
                 .filter(finding -> finding.kind() == FindingKind.IGNORED_VALUE || finding.kind() == FindingKind.LOST_OVERRIDE
                         || finding.kind() == FindingKind.WRONG_LEVEL && finding.refuses()).toList();
     }
@@ -142,12 +142,12 @@ final class Review {
     }
 
     /** Returns why an outcome does not decide the model; empty if it does. */
-    Optional<String> doubt(Outcome outcome, List<Finding> warnings) {
+    Optional<String> doubt(Model given, Outcome outcome, List<Finding> warnings) throws IOException {
         if (outcome.kind() != ResultKind.SUCCESS && Doubts.reduction(warnings).isPresent()) {
             return Doubts.reduction(warnings);
         }
         return switch (outcome.kind()) {
-            case SUCCESS -> Doubts.vacuity(model, warnings).or(() -> Doubts.reduction(warnings));
+            case SUCCESS -> Doubts.vacuity(given, library, warnings).or(() -> Doubts.reduction(warnings));
             case SAFETY_FAILURE, DEADLOCK_FAILURE -> facts().isPresent() ? spurious() : Doubts.fromText(model);
             case LIVENESS_FAILURE -> Doubts.lostFairness(warnings).or(() -> Doubts.reduction(warnings));
             default -> Optional.empty();

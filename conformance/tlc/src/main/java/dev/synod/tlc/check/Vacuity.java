@@ -179,6 +179,10 @@ public final class Vacuity {
                 && Files.isReadable(other.module()) && Files.isReadable(other.config().source()) && task.run().shares(findings, other);
     }
 
+    boolean isStrict() {
+        return strict;
+    }
+
     private static boolean hasPassed(CheckedModel report) {
         return report.verdict() == ModelVerdict.AS_EXPECTED && report.outcome().map(Outcome::kind)
                 .filter(kind -> kind == ResultKind.SUCCESS || kind == ResultKind.NO_VIOLATION_FOUND).isPresent();

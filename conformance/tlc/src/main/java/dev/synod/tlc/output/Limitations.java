@@ -36,8 +36,7 @@ final class Limitations {
     static Optional<String> size(String error) {
         return found(TOO_LARGE, error)
                 .map(text -> "TLC's integers have 32 bits, and its sets at most a million elements: " + text.replaceAll("\\s+", " ")
-                        + (text.startsWith("Attempted") ? " Raise the limit with --max-set-size (in Maven, -Dsynod.maxSetSize)" : "")
-                        + ". The integers of --engine synod (in Maven, -Dsynod.engine=synod) are unbounded, and its sets larger")
+                        + (text.startsWith("Attempted") ? " Raise the limit with --max-set-size (in Maven, -Dsynod.maxSetSize)" : ""))
                 .or(() -> found(JSON_NUMBER, error).map(number -> "TLC has only 32-bit integers, and cannot compute with the JSON number "
                         + number + "; scale it, or write it as a string"));
     }

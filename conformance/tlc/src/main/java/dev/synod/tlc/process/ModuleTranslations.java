@@ -17,6 +17,7 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,11 +37,13 @@ final class ModuleTranslations {
     /** Returns the findings about the algorithms in some texts, with the translator's errors in front. */
     static List<Finding> findings(Map<Path, String> texts, URL tools) throws IOException {
         List<Finding> found = new ArrayList<>();
+        Map<String, String> modules = new LinkedHashMap<>();
+        texts.forEach((file, text) -> modules.put(Words.path(file), text));
         for (Map.Entry<Path, String> text : texts.entrySet()) {
             Optional<PlusCalModule> module = PlusCalModule.of(text.getValue(), tools);
             if (module.isPresent()) {
                 TranslationCheck check = new TranslationCheck(Words.path(text.getKey()), module.get());
-                List<Finding> own = check.findings(false, acceptances(text.getKey()));
+                List<Finding> own = check.findings(false, acceptances(text.getKey()), modules);
                 // The error in an algorithm with an accepted translation, or beside handwritten TLA+, does not count.
                 if (own.stream().anyMatch(each -> each.refuses()
                         || each.kind() == FindingKind.UNTRANSLATED_ALGORITHM)) {

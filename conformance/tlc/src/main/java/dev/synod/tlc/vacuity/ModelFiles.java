@@ -1,5 +1,6 @@
 package dev.synod.tlc.vacuity;
 
+import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.expected.OwnDeadlock;
@@ -38,6 +39,11 @@ public final class ModelFiles {
         if (model.config().written().isEmpty() || OwnDeadlock.isSet(model)) {
             acceptances.addAll(Acceptance.in(config, model.config().text(), malformed::add));
         }
+    }
+
+    /** Returns whether a comment in these files is meant for a finding. */
+    public boolean accepts(Exercise.Gap gap) {
+        return acceptances.stream().anyMatch(acceptance -> acceptance.fits(gap));
     }
 
     /** Returns a key with the file of its module, so that two modules with one name stay apart. */

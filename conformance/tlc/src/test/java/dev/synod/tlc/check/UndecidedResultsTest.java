@@ -64,9 +64,15 @@ class UndecidedResultsTest {
     }
 
     @Test
-    void pinnedVacuousResultPassesWithAWarningAlsoFromTheCache() throws IOException, InterruptedException {
-        Model model = SmallModels.pinned(SmallModels.write(folder,
-                WHEEL + "Spec == Init /\\ [][Turn]_vars /\\ WF_vars(Jump)\nLive == <>(x = 9)", "SPECIFICATION Spec PROPERTY Live"));
+    void pinnedVacuousResultPassesOnlyIfAcceptedAlsoFromTheCache() throws IOException, InterruptedException {
+        String definitions = WHEEL + "Spec == Init /\\ [][Turn]_vars /\\ WF_vars(Jump)\nLive == <>(x = 9)";
+        String config = "SPECIFICATION Spec PROPERTY Live\n";
+        ModelReport refused = MODELS.check(SmallModels.pinned(SmallModels.write(folder, definitions, config)));
+        assertThat(refused.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
+        assertThat(refused.reasons().get(0)).contains("synod: accept vacuous-liveness M: REASON");
+
+        Model model = SmallModels.pinned(SmallModels.write(folder, definitions,
+                config + "\\* synod: accept vacuous-liveness M: it shows an impossible fairness condition"));
         for (boolean cached : new boolean[] {false, true}) {
             ModelReport report = MODELS.check(model);
 
@@ -78,7 +84,7 @@ class UndecidedResultsTest {
 
     @Tag("sweep")
     @Test
-    void livenessIsCheckedWithoutSymmetryUnlessItsResultIsPinned() throws IOException, InterruptedException {
+    void livenessIsCheckedWithoutSymmetryAlsoIfItsResultIsPinned() throws IOException, InterruptedException {
         String definitions = """
                 CONSTANT P
                 Pass == x' \\in P \\ {x} /\\ y' = y
@@ -93,8 +99,7 @@ class UndecidedResultsTest {
         Model model = SmallModels.write(folder, definitions, config + "Rests");
         assertThat(MODELS.check(model).outcome().orElseThrow().kind()).isEqualTo(ResultKind.LIVENESS_FAILURE);
         ModelReport pinned = MODELS.check(SmallModels.pinned(model));
-        assertThat(pinned.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
-        assertThat(printed(pinned)).containsPattern("warning: .*symmetry");
+        assertThat(pinned.outcome().orElseThrow().kind()).isEqualTo(ResultKind.LIVENESS_FAILURE);
     }
 
     @ParameterizedTest

@@ -1,0 +1,110 @@
+package dev.synod.spec.pluscal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.spec.checks.PlusCalTranslation;
+import dev.synod.spec.finding.Finding;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the translator renames or passes over is reported, and is an error where it can change a verdict. */
+class HiddenTranslationTest {
+    private static final String CLASHING = """
+            (* --algorithm M {
+              variable sent = [n |-> "commit"];
+              %s
+              process (a = "a") variable n = 0; { cs: n := sent.n; commit: skip; a: skip }
+              process (b = "b") variable n = 0; { cs: sent.n := n; commit: skip }
+            } *)
+            """;
+
+    private static String module(String body) {
+        return "---- MODULE M ----\n" + body + "\n====\n";
+    }
+
+    private static List<Finding> findings(String text, String model, String... properties) {
+        return PlusCalTranslation.check(Map.of(Path.of("M.tla"), text, Path.of("MC.tla"),
+                "---- MODULE MC ----\n" + model + "\n====\n"), List.of(), List.of(properties), Translator.BUNDLED);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '¦', textBlock = """
+            cs     ¦ Mutex == ~(pc["a"] = "cs" /\\ pc["b"] = "cs")
+            cs     ¦ Inside == {"cs"}  Mutex == pc["a"] ∉ Inside
+            cs     ¦ Fair == WF_vars(cs)
+            commit ¦ Early == pc["a"] \\in {"Done", "commit"}
+            a      ¦ Ends == <>(pc["a"] = "a")
+            n      ¦ Small == n < 2
+            n      ¦ Small == \\A i \\in 1..n : i < 2
+                   ¦ Mutex == ~(pc["a"] = "cs_" /\\ pc["b"] = "cs")
+                   ¦ Small == n_ + n < 2
+                   ¦ Sent == pc["a"] = "Done" => sent.n = "commit" /\\ sent \\in [n : {"n"}] /\\ sent # [n |-> 0]
+                   ¦ Fair == WF_vars(a) \\* n and "cs" with pc
+                   ¦ Kinds == {"cs"}
+            """)
+    void aRenamedNameIsAnErrorOnlyWhereItIsAmbiguous(String name, String definitions) {
+        String inMemory = module(CLASHING.formatted("") + definitions);
+        String written = Renewal.of(PlusCalModule.of(inMemory).orElseThrow()).orElseThrow().text();
+        for (List<Finding> found : List.of(findings(inMemory, ""), findings(inMemory.replace("\n", "\r\n"), ""),
+                findings(written, ""), findings(module(CLASHING.formatted("")), "EXTENDS TLC, M\n" + definitions))) {
+            assertThat(found).hasSize(4);
+            assertThat(found.stream().filter(Finding::refuses).map(error -> error.message().split(" ")[0]))
+                    .containsExactlyElementsOf(name == null ? List.of() : List.of(name));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '¦', textBlock = """
+            true  ¦ procedure p() { p1: n := 1; return }
+            true  ¦ macro up() { sent := n } procedure p() { p1: up(); return }
+            true  ¦ define { Inside == pc["a"] = "cs" }
+            false ¦ procedure p(n) { p1: sent := n; return }
+            false ¦ procedure p() { p1: sent := [n |-> sent.n]; return }
+            """)
+    void soIsOneInTheAlgorithm(boolean ambiguous, String part) {
+        List<Finding> found = findings(module(CLASHING.formatted(part)), "");
+        assertThat(found.stream().filter(Finding::refuses).map(error -> error.place().line()))
+                .containsExactlyElementsOf(ambiguous ? List.of(4) : List.of());
+    }
+
+    @Test
+    void bothDeclarationsAreNamed() {
+        assertThat(findings(module(CLASHING.formatted("") + "Small == n < 2"), "")).filteredOn(Finding::refuses)
+                .singleElement().asString().contains("M.tla:8", "variable of process a (line 5) is n_,",
+                        "variable of process b (line 6) is n ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '¦', quoteCharacter = '$', textBlock = """
+            error   ¦ ends in line 3 ¦ { process (p = 1) { a: skip }~}~fair process (q = 2) { b: skip } }
+            error   ¦ ends in line 2 ¦ { { a: skip } }~b: assert FALSE } }
+            error   ¦ ends in line 2 ¦ { { a: skip; } };~x := 1 } }
+            error   ¦ ends in line 3 ¦ process p = 1 begin a: skip end process~end algorithm~process q \\in S begin
+            warning ¦ only the first ¦ { { a: skip } } *)~(* --fair algorithm N { process (q = 2) { b: skip } }
+            warning ¦ only the first ¦ { { a: skip } }~--algorithm N { process (q = 2) { b: skip } }
+            warning ¦ Termination    ¦ { { a: skip } } *)~(* PlusCal options (-termination)
+            warning ¦ -myspec        ¦ { { a: skip } } *)~(* PlusCal options (-myspec Mine)
+            warning ¦ have no effect ¦ { { a: skip } } *)~(* PlusCal options (-label) PlusCal options (-sf)
+            warning ¦ have no effect ¦ { { a: skip } } *)~(* Pluscal options (-sf)
+                    ¦                ¦ { { a: skip } } }
+                    ¦                ¦ { { a: skip } }~Note: each process in {1, 2} sets x := 1, as the algorithm says.
+                    ¦                ¦ { { a: skip } }~(* process (q = 2) { b: skip } *)
+            """)
+    void textWithoutEffectIsReported(String severity, String said, String algorithm) {
+        List<Finding> found = findings(module("(* --algorithm M " + algorithm.replace('~', '\n') + " *)"), "");
+        assertThat(found).hasSize(severity == null ? 0 : 1).allSatisfy(finding -> {
+            assertThat(finding.refuses()).isEqualTo("error".equals(severity));
+            assertThat(finding.toString()).contains(said);
+        });
+    }
+
+    @Test
+    void theTranslatorsOwnWarningsArePassedOn() {
+        String text = module("(* PlusCal options (-sf, -termination) *)\n(* --fair algorithm M { { a: skip } } *)");
+        assertThat(findings(text, "", "Termination")).singleElement().asString().contains("Option `sf'", "--fair");
+    }
+}
