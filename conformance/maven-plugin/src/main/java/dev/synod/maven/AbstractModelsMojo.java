@@ -136,7 +136,7 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
     @Override
     final void run() throws IOException, InterruptedException, MojoExecutionException, MojoFailureException {
         List<Model> selected = models();
-        CheckSettings settings = settings(library(selected.stream().map(Model::module).toList()));
+        CheckSettings settings = settings(library(selected.stream().map(Model::module).toList()), deep || namesAllDeep(selected));
         TlcOptions options = TlcOptions.parse("TLC options", tlcOptions == null ? "" : tlcOptions).deadlock(deadlock)
                 .invariants(invariant == null ? List.of() : List.of(invariant)).continuing(continueAfterViolation).stack(stack)
                 .maxSetSize(maxSetSize);
@@ -150,6 +150,12 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
         });
         tell(report);
         judge(report);
+    }
+
+    /** Returns whether the command line asks for each deep model by its own name, and not by a pattern or a directory. */
+    private boolean namesAllDeep(List<Model> selected) {
+        return reactor().isTyped("model") && selected.stream().filter(Model::deep)
+                .allMatch(model -> selection().contains(model.name()) || selection().contains(model.shortName()));
     }
 
     private void write(CheckedModels report, CheckSettings settings) throws IOException {
@@ -181,7 +187,7 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
     /** Returns the name of the JSON report in the work folder. */
     abstract String reportName();
 
-    private CheckSettings settings(List<Path> library) {
+    private CheckSettings settings(List<Path> library, boolean withDeep) {
         atLeast("synod.workers", workers, distributed ? 0 : 1);
         atLeast("synod.cores", cores, 1);
         RunOptions options = RunOptions.DEFAULTS.withDiskReserve(diskReserve << 20);
@@ -197,7 +203,7 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
         if (distributed) {
             options = options.withDistribution(new Distribution(workers == null ? 2 : workers, host));
         }
-        CheckSettings settings = new CheckSettings(tools(), library, deep, rerun, timeLimit(),
+        CheckSettings settings = new CheckSettings(tools(), library, withDeep, rerun, timeLimit(),
                 workers == null || distributed ? OptionalInt.empty() : OptionalInt.of(workers), OptionalInt.empty(),
                 cores == null ? Runtime.getRuntime().availableProcessors() : cores, work());
         return settings.with(with(options));
@@ -257,7 +263,7 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
         property(command, "synod.strict", strict ? "true" : null);
         property(command, "synod.tlcOptions", tlcOptions);
         addTo(command);
-        return command.toString();
+        return withOtherProperties(command);
     }
 
     /** Adds this goal's own properties to a command. */

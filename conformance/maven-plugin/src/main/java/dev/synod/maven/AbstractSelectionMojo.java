@@ -42,11 +42,17 @@ abstract class AbstractSelectionMojo extends AbstractToolMojo {
         return config;
     }
 
+    /** Returns the names by which models are selected; empty if all are. */
+    final List<String> selection() {
+        return names(model);
+    }
+
     final List<Model> models() {
         warnIfSet("synod.model takes the name of an algorithm", "synod.algorithm");
         List<Model> found = new ArrayList<>();
-        if (models != null) {
-            models.forEach(configured -> configured.model(inputs()).ifPresent(found::add));
+        for (int index = 0; models != null && index < models.size(); index++) {
+            new WrittenPoms(reactor()).foreignElements(index).forEach(models.get(index)::forget);
+            models.get(index).model(inputs()).ifPresent(found::add);
         }
         if (config != null) {
             found.add(ModelFinder.model(sources(), inputs().locate("config", config.toPath())));

@@ -19,8 +19,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.inject.Inject;
+import org.apache.maven.execution.MavenExecutionRequest;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.lifecycle.LifecycleExecutor;
 import org.apache.maven.plugin.AbstractMojo;
@@ -231,17 +233,52 @@ abstract class AbstractSpecMojo extends AbstractMojo {
 
     /** Returns the start of a command that repeats this goal, from the folder in which this build was started. */
     final StringBuilder again(String lifecycle) {
-        StringBuilder command = new StringBuilder("mvn ").append(isByHand() ? calledByHand() : lifecycle);
-        if (!isByHand() && session.getProjects().size() > 1) {
+        // A phase after verify may publish something.
+        boolean direct = isByHand() || !reactor().isUpToVerify();
+        StringBuilder command = new StringBuilder("mvn ").append(direct ? calledByHand() : lifecycle);
+        if (direct && (!isByHand() || session.getGoals().stream().anyMatch(task -> task.endsWith("@" + execution.getExecutionId())))) {
+            command.append('@').append(execution.getExecutionId());
+        }
+        if (!direct && session.getProjects().size() > 1) {
             command.append(" -DskipTests -pl :").append(project.getArtifactId()).append(" -am");
         } else if (!project.isExecutionRoot() && project.getBasedir() != null) {
-            command.append(" -pl :").append(project.getArtifactId()).append(isByHand() ? "" : " -am");
+            command.append(" -pl :").append(project.getArtifactId()).append(direct ? "" : " -am");
         }
+        addBuildOptions(command);
         // What the pom configures holds again by itself, and would win over a property.
         for (String name : repeated()) {
             property(command, name, givenByHand(name));
         }
         return command;
+    }
+
+    /** Adds the options that decide which POM, profiles and values the goal gets. Other properties may be secrets. */
+    private void addBuildOptions(StringBuilder command) {
+        MavenExecutionRequest request = session.getRequest();
+        if (request.getPom() != null && !request.getPom().getAbsoluteFile().equals(new File("pom.xml").getAbsoluteFile())) {
+            command.append(" -f ").append(Words.shell(Words.path(request.getPom().toPath())));
+        }
+        File settings = request.getUserSettingsFile();
+        if (settings != null && !settings.toPath().endsWith(Path.of(".m2", "settings.xml"))) {
+            command.append(" -s ").append(Words.shell(Words.path(settings.toPath())));
+        }
+        WrittenPoms poms = new WrittenPoms(reactor());
+        // The request also lists the profiles that the settings activate by themselves.
+        request.getActiveProfiles().stream().filter(poms::haveProfile).forEach(id -> command.append(" -P").append(Words.shell(id)));
+        request.getInactiveProfiles().forEach(id -> command.append(" -P-").append(Words.shell(id)));
+        addProperties(command, name -> !name.startsWith("synod.") && poms.dependOn(name));
+    }
+
+    /** Completes a command with those of Synod's properties from the command line that it does not set itself. */
+    final String withOtherProperties(StringBuilder command) {
+        addProperties(command, name -> name.startsWith("synod."));
+        return command.toString();
+    }
+
+    private void addProperties(StringBuilder command, Predicate<String> wanted) {
+        session.getUserProperties().stringPropertyNames().stream().sorted().filter(wanted)
+                .filter(name -> !(command + " ").contains(" -D" + name + " ") && command.indexOf(" -D" + name + "=") < 0)
+                .forEach(name -> property(command, name, givenByHand(name)));
     }
 
     /** Returns how to call this goal by hand: with the plugin's whole name, unless Maven finds out what the short one means. */

@@ -22,7 +22,7 @@ public final class CheckMojo extends AbstractModelsMojo {
     @Parameter(property = "synod.check.skip", defaultValue = "false")
     private boolean skipCheck;
 
-    /** Whether to also check the models that are expected to fail. If not set, they are checked unless {@code skipTests} is set. */
+    /** Whether to also check the models that are expected to fail. If not set, only {@code skipTests} without a selection leaves them out. */
     @Parameter(property = "synod.failing")
     private Boolean failing;
 
@@ -45,8 +45,12 @@ public final class CheckMojo extends AbstractModelsMojo {
 
     @Override
     RunOptions with(RunOptions options) {
-        return failing == null ? !skipTests ? options : options.withoutFailing(TESTS)
-                : failing ? options : options.withoutFailing("synod.failing is false");
+        if (failing == null) {
+            return skipTests && selection().isEmpty() ? options.withoutFailing(TESTS) : options;
+        }
+        // A name on the command line wins over the POM.
+        boolean named = reactor().isTyped("model") && !reactor().isTyped("failing");
+        return failing || named ? options : options.withoutFailing("synod.failing is false");
     }
 
     @Override

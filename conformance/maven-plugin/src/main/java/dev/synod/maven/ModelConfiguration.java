@@ -88,6 +88,19 @@ public final class ModelConfiguration {
         this.totalStates = count;
     }
 
+    /** Unsets an element. */
+    void forget(String element) {
+        switch (element) {
+            case "config" -> config = null;
+            case "result" -> result = ExpectedResult.SUCCESS.label();
+            case "violates" -> violates = null;
+            case "deadlock" -> deadlock = null;
+            case "distinctStates" -> distinctStates = null;
+            case "totalStates" -> totalStates = null;
+            default -> throw new IllegalArgumentException(element);
+        }
+    }
+
     /** Returns the model that this describes, unless it belongs to another Maven module. */
     Optional<Model> model(GoalInputs inputs) {
         if (module == null) {

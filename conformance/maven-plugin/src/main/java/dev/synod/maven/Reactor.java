@@ -80,12 +80,17 @@ record Reactor(MavenSession session, MavenProject project, MojoExecution executi
                 .filter(other -> other.getGoals().contains(execution.getGoal()));
     }
 
-    private boolean isSynod(Plugin plugin) {
+    boolean isSynod(Plugin plugin) {
         return execution.getArtifactId().equals(plugin.getArtifactId());
     }
 
     private String phase(PluginExecution other) {
         return other.getPhase() != null ? other.getPhase() : String.valueOf(execution.getMojoDescriptor().getPhase());
+    }
+
+    /** Returns whether {@code mvn verify} reaches this execution, which a phase has started. */
+    boolean isUpToVerify() {
+        return execution.getLifecyclePhase() == null || UP_TO_VERIFY.matcher(execution.getLifecyclePhase()).matches();
     }
 
     /** Returns whether a module runs this goal when it is built. */

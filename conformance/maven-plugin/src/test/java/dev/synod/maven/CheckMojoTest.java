@@ -212,10 +212,10 @@ class CheckMojoTest {
     @CsvSource(delimiter = '|', textBlock = """
             true  | INVARIANT Typed               | success          |              | false
             false | INVARIANT Typed               | success          |              |
-            true  | INVARIANT Typed Never         | safety failure   | Ends, Never  | false
-            true  | PROPERTY Ends                 | safety failure   | Ends, Never  | false
-            false | INVARIANT Never               | safety failure   | Ends, Typed  | false
-            false | INVARIANT Typed               | safety failure   | Never, Typed | false
+            true  | INVARIANT Never PROPERTY Ends | safety failure   | Ends, Never  | false
+            true  | INVARIANT Typed PROPERTY Ends | safety failure   | Ends, Typed  | false
+            false | INVARIANT Typed Never         | safety failure   | Ends, Never  | false
+            false | INVARIANT Never Typed PROPERTY Ends | safety failure | Ends, Typed | false
             true  | INVARIANT Absurd              | safety failure   | Absurd       |
             true  | PROPERTY Absurd               | liveness failure |              |
             false | INVARIANT Absurd Never        | safety failure   | Never        |
