@@ -24,8 +24,9 @@
  *
  * <p>A cited lemma about constants gets at least ten seconds for each leaf. {@code --refute} and {@code --export-smt},
  * which prove nothing, take such lemmas for granted. A generated proof lab repeats them, so they must be proved, and
- * must not use a LOCAL definition or bind a name that another module declares. A module is also a written proof if a
- * theorem {@code Spec => []P} has a BY, and the module has USE DEF or cites PTL there.
+ * must not use a LOCAL definition or bind a name that another module declares. Other written proofs, and citations
+ * of theorems about variables, take {@link dev.synod.prove.language.ProofChecker}. There a BY that cites PTL or such a
+ * theorem, or follows USE DEF, is first tried as a whole proof.
  *
  * <p>An unconfirmed result needs the sorted encoding's facts to agree with the states of a finite instance, and may
  * have only these constructs: connectives, equality, IF, CASE, LET, definitions, quantifiers and CHOOSE over a set,

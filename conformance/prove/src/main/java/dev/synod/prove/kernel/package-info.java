@@ -46,6 +46,7 @@
  *   <li>{@code KernelTest}, {@code ConfirmationTest}: Misuse the rules as a faulty search or sorted encoding might, and expect nothing to
  *       be proved.
  *   <li>{@code GeneratedRanksTest}: Compares the verdicts on step, refinement and liveness theorems with the engine's liveness search.
+ *   <li>{@code GeneratedCitationsTest}: Does so for automatic and written theorems that cite each other, also in a circle.
  *   <li>{@code TableauTest}: Compares {@code PTL} with the semantics.
  *   <li>{@code LibraryTheoremsTest}: Evaluates the bundled theorems on small values.
  *   <li>{@code SecondSolverTest} (deep): Gives the exported obligations of bundled proofs to cvc5.

@@ -154,7 +154,8 @@ final class AutomaticProofs {
     private boolean isOnlyStated(Step inherited) {
         String home = inherited.position().module();
         return module.syntax().find(home, invariant).isEmpty()
-                && Stream.ofNullable(module.syntax().modules().get(home)).flatMap(found -> found.units(Unit.Theorem.class))
+                && Stream.ofNullable(module.syntax().modules().get(home))
+                        .flatMap(found -> found.units(Unit.Theorem.class))
                         .filter(theorem -> theorem.origin().beginLine() == inherited.position().line())
                         .allMatch(theorem -> theorem.proof().isEmpty());
     }

@@ -112,7 +112,8 @@ final class AutomaticStage {
             return theorem;
         }
         Expr premise = statement.parts().get(0);
-        List<Definition> names = Stream.concat(shared.stream(), Stream.of(theorem)).flatMap(GivenLemmas::cited).toList();
+        List<Definition> names =
+                Stream.concat(shared.stream(), Stream.of(theorem)).flatMap(GivenLemmas::cited).toList();
         List<Expr> hypotheses = new ArrayList<>(List.of(premise));
         for (Step cited : available) {
             if (!names.contains(cited.name()) || level(cited) != Level.TEMPORAL

@@ -36,7 +36,7 @@ public final class ModuleProver {
     /**
      * Proves a module. A listener may end the proof by throwing an exception.
      *
-     * @param leaves      receives the leaves in the order of the text. An automatic theorem among written ones is a leaf
+     * @param leaves      receives the leaves in the order of the text. An automatic theorem counts as one
      * @param obligations receives the obligations instead, if one induction decides the whole module
      * @throws dev.synod.tlc.UnusableInputException if the module does not parse, or states nothing that can be proved
      */

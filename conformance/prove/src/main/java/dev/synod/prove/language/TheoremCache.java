@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,9 +62,10 @@ final class TheoremCache {
         context = String.valueOf(ProofCache.entryOfText(folder, all.toString()).getFileName());
     }
 
-    /** Returns a text that changes when the jar or the folder of a class does. If that is not found, it always changes. */
+    /** Returns a text that changes with the jar or the folder of a class, or at each call if that is not found. */
     private static String build(Class<?> type) {
-        try (Stream<Path> files = Files.walk(Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()))) {
+        CodeSource source = type.getProtectionDomain().getCodeSource();
+        try (Stream<Path> files = Files.walk(Path.of(source.getLocation().toURI()))) {
             return files.sorted().map(Path::toFile).map(file -> file + " " + file.length() + " " + file.lastModified())
                     .toList().toString();
         } catch (IOException | URISyntaxException | RuntimeException e) {

@@ -58,7 +58,8 @@ public final class OpenCases {
         }
         List<String> lemmas = obligations.stream().filter(Judgement::isGivenUp).flatMap(this::lemmas).distinct()
                 .limit(MOST).toList();
-        String advice = ADVICE + (TemporalTheorems.areAlone(module.resolved()) ? "the theorem:" : "a theorem Spec => []P:");
+        String advice = ADVICE
+                + (TemporalTheorems.areAlone(module.resolved()) ? "the theorem:" : "a theorem Spec => []P:");
         return lemmas.isEmpty() ? List.of()
                 : Stream.concat(Stream.of(advice), lemmas.stream()).flatMap(String::lines).toList();
     }
@@ -93,7 +94,8 @@ public final class OpenCases {
         Expr goal = found.get();
         String about = open.goal().matches("\\w+") ? open.goal() : "Formula" + Math.max(1, conjuncts.indexOf(goal) + 1);
         if (open.step().isEmpty()) {
-            return Stream.of(lemma(name("Implies" + about, false), Quantification.NONE, withInvariant(List.of()), goal));
+            String name = name("Implies" + about, false);
+            return Stream.of(lemma(name, Quantification.NONE, withInvariant(List.of()), goal));
         } else if (open.step().equals("Init")) {
             List<Expr> initial = Stream.concat(base.stream(), Tla.boxed(base)).filter(Tla::isState).toList();
             return Stream.of(lemma(name("Initially" + about, false), Quantification.NONE, initial, goal));
@@ -125,7 +127,8 @@ public final class OpenCases {
             return Stream.of(new Call(name, scope, List.of(action)));
         } else if (action.is(Builtin.OR)) {
             return action.parts().stream().flatMap(each -> calls(name, scope, each));
-        } else if (action instanceof Expr.Bind some && some.binder() == Binder.EXISTS && Quantification.isBounded(some)) {
+        } else if (action instanceof Expr.Bind some && some.binder() == Binder.EXISTS
+                && Quantification.isBounded(some)) {
             return calls(name, scope.with(some), some.body());
         }
         return action instanceof Expr.Call ? Tla.unfolded(action).stream().flatMap(body -> calls(name, scope, body))
@@ -175,7 +178,8 @@ public final class OpenCases {
         Map<Symbol, Expr> own = new HashMap<>();
         Exprs.reach(all, new HashSet<>(), part -> {
             if (part instanceof Expr.Call call && call.symbol() instanceof Definition used && used.source().builtIn()) {
-                module.resolved().definition(used.name()).filter(found -> found.source().builtIn() && !found.equals(used))
+                module.resolved().definition(used.name())
+                        .filter(found -> found.source().builtIn() && !found.equals(used))
                         .ifPresent(found -> own.put(used, Exprs.argument(found)));
             }
         });

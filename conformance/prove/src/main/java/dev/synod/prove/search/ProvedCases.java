@@ -21,9 +21,9 @@ import org.jspecify.annotations.NullMarked;
  * Lets cited lemmas about states and steps settle a premise of an automatic proof, or its cases for some actions. The
  * definitions stay folded meanwhile, since a solver seldom recognises a lemma in its unfolded form.
  *
- * @param lemma      the proof of {@code premises => conclusion}
- * @param premises   a conjunction
- * @param cited      the lemmas, which are among the facts of the proof
+ * @param lemma    the proof of {@code premises => conclusion}
+ * @param premises a conjunction
+ * @param cited    the lemmas, which are among the facts of the proof
  */
 @NullMarked
 record ProvedCases(LeafProof lemma, Term premises, Term conclusion, List<Term> cited) {
@@ -45,8 +45,8 @@ record ProvedCases(LeafProof lemma, Term premises, Term conclusion, List<Term> c
         if (covered.isEmpty()) {
             return false;
         }
-        Set<Name> above = Leaf.reached(List.of(premises), name -> name.level() == Level.ACTION && !covered.contains(name))
-                .stream().filter(name -> calls(name, covered)).collect(Collectors.toSet());
+        Set<Name> above = Leaf.reached(List.of(premises), name -> name.level() == Level.ACTION).stream()
+                .filter(name -> !covered.contains(name) && calls(name, covered)).collect(Collectors.toSet());
         Term rest = Terms.implies(without(covered, Leaf.expand(premises, above::contains)), lemma.leaf().goal().body());
         LeafProof others = lemma.lemma(rest);
         LeafProof link = lemma.lemma(Terms.implies(rest, lemma.leaf().goal()));

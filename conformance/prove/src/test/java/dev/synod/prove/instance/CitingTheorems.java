@@ -103,7 +103,8 @@ final class CitingTheorems {
         String written = any("OMITTED", "BY " + citations + ", PTL DEF Spec, Other, Invariant");
         String steps = "<1>1. Invariant /\\ [Next]_vars => Invariant' BY DEF " + ALL
                 + "\n<1>2. x \\in 0..1 /\\ y = 0 => Invariant BY DEF " + ALL
-                + "\n<1>3. x = 0 \\/ x = 1 => x \\in 0..1 OBVIOUS\n<1> QED BY <1>1, <1>2, <1>3, PTL DEF Spec, Other, Invariant";
+                + "\n<1>3. x = 0 \\/ x = 1 => x \\in 0..1 OBVIOUS"
+                + "\n<1> QED BY <1>1, <1>2, <1>3, PTL DEF Spec, Other, Invariant";
         // A failure ends the whole induction, so few of its theorems are wrong or about a second specification.
         boolean implied = conclusion.equals("[]Invariant")
                 || conclusion.equals("[]Small") && definitions.contains("Typed /\\ Small");

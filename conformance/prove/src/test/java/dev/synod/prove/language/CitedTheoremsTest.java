@@ -148,7 +148,8 @@ class CitedTheoremsTest {
     @CsvSource(delimiter = ';', textBlock = """
             Invariant == x \\in Nat | THEOREM T == Spec => [](x >= 0)  ; StirKeepsInvariant
             Invariant == TRUE | THEOREM T == Spec => [][x = 0 => x' # 3]_x ; TStirCase
-            Invariant == TRUE | T_Rank == 3 - x | T_Pending == x \\in 0..2 | THEOREM T == Spec => <>(x \\notin 0..2) ; TStirCase
+            Invariant == TRUE | T_Rank == 3 - x | T_Pending == x \\in 0..2 \
+            | THEOREM T == Spec => <>(x \\notin 0..2) ; TStirCase
             """)
     void anOpenCaseIsPrintedAsALemmaThatSettlesIt(String theorem, String lemma) throws IOException {
         String report = report(prove(MIXING + theorem));
@@ -199,7 +200,8 @@ class CitedTheoremsTest {
                 CONSTANT Lamp
                 VARIABLE on
                 Flip(l) == on' = [on EXCEPT ![l] = ~@]
-                Spec == on = [l \\in Lamp |-> FALSE] /\\ [][\\E l \\in Lamp : Flip(l)]_on /\\ \\A l \\in Lamp : WF_on(Flip(l))
+                Spec == on = [l \\in Lamp |-> FALSE] /\\ [][\\E l \\in Lamp : Flip(l)]_on \
+                /\\ \\A l \\in Lamp : WF_on(Flip(l))
                 Invariant == on \\in [Lamp -> BOOLEAN]
                 THEOREM Spec => \\A l \\in Lamp : []<>(%s)""".formatted(goal));
 
