@@ -43,8 +43,8 @@ reusesABallot_OneValueInABallot(b, s, v) == TRUE
 proposesWithoutAQuorum_QuorumHasPromised(b, s) == TRUE
 ignoresEarlierVotes_NoOtherValueCanWin(b, s, v) == TRUE
 votesForWhatIsNotProposed_WasProposed(b, s, v) == TRUE
-votesBelowItsPromise_VoteKeepsPromise(a, b) == TRUE
-votesBelowInASlot_VoteKeepsSlotPromise(a, b, s) == TRUE
+votesBelowItsPromise_VoteKeepsPromise(a, b, s, v) == TRUE
+votesBelowInASlot_VoteKeepsSlotPromise(a, b, s, v) == TRUE
 skipsASlot_AppliesInOrder(a, s) == TRUE
 appliesWhatIsNotChosen_ValueIsChosen(s, v) == TRUE
 installsWhatIsNotChosen_SnapshotIsChosen(a, s) == TRUE

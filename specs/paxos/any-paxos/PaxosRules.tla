@@ -136,24 +136,29 @@ Propose(b, s, v) ==
   /\ UNCHANGED <<promised, slotPromised, votes, applied, outcomes>>
 
 -----------------------------------------------------------------------------
+HasVoted(a, b, s, v) == Vote(a, Proposal(b, s, v)) \in votes
+
 \* A node must vote only for what a leader has proposed in that ballot and slot.
 WasProposed(b, s, v) == \E p \in ProposalsIn(s) : p.bal = b /\ p.val = v
 
 \* A node must not vote in a ballot below one that it has promised or voted in.
-VoteKeepsPromise(a, b) == ~ Below(b, promised[a])
+VoteKeepsPromise(a, b, s, v) == Below(b, promised[a]) => HasVoted(a, b, s, v)
 
 \* A node must not vote in a ballot below one that it has promised or voted in
 \* for the same slot.
-VoteKeepsSlotPromise(a, b, s) == ~ Below(b, SlotPromise(a, s))
+VoteKeepsSlotPromise(a, b, s, v) ==
+  Below(b, SlotPromise(a, s)) => HasVoted(a, b, s, v)
 
 \* Node a votes.  A vote is also a promise: for all slots, or for its own slot
-\* in a run that has promises for single slots.
+\* in a run that has promises for single slots.  Repeating a vote changes
+\* nothing, even after a higher promise.
 Accept(a, b, s, v) ==
   /\ WasProposed(b, s, v)
-  /\ VoteKeepsPromise(a, b)
-  /\ VoteKeepsSlotPromise(a, b, s)
+  /\ VoteKeepsPromise(a, b, s, v)
+  /\ VoteKeepsSlotPromise(a, b, s, v)
   /\ votes' = votes \cup {Vote(a, Proposal(b, s, v))}
-  /\ IF DOMAIN slotPromised = {}
+  /\ IF HasVoted(a, b, s, v) THEN UNCHANGED <<promised, slotPromised>>
+     ELSE IF DOMAIN slotPromised = {}
      THEN promised' = [promised EXCEPT ![a] = b] /\ UNCHANGED slotPromised
      ELSE slotPromised' = (<<a, s>> :> b) @@ slotPromised /\ UNCHANGED promised
   /\ UNCHANGED <<proposals, applied, outcomes>>

@@ -100,9 +100,9 @@ LEMMA Steps == ASSUME TypeOK, [Next]_vars PROVE Step
   <2> QED BY <2>1, <2>2
 <1>4. ASSUME NEW a \in Node, NEW b \in Ballot, NEW s \in Slot, NEW v \in Value, Accept(a, b, s, v) PROVE Step
   <2>1. Proposal(b, s, v) \in proposals BY <1>4 DEF Accept, WasProposed, ProposalsIn, Proposal
-  <2>2. MayStillVote(a, Proposal(b, s, v))
+  <2>2. MayStillVote(a, Proposal(b, s, v)) \/ HasVoted(a, b, s, v)
     BY <1>4 DEF Accept, MayStillVote, Proposal, VoteKeepsPromise, VoteKeepsSlotPromise
-  <2>3. Votes BY <1>4, <2>1, <2>2 DEF Accept
+  <2>3. Votes BY <1>4, <2>1, <2>2 DEF Accept, HasVoted
   <2>4. TypeOK' /\ Rises /\ Proposes /\ Learns BY <1>4 DEF Accept, VoteKeepsPromise, VoteKeepsSlotPromise
   <2> QED BY <2>3, <2>4
 <1>5. ASSUME NEW a, NEW s, NEW v, Apply(a, s, v) PROVE Step BY <1>5 DEF Apply

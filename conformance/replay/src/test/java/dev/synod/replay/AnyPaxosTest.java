@@ -60,6 +60,7 @@ class AnyPaxosTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             repeats          | CHOSEN; Promise a 5; Propose 5 0 x; Accept a 5 0 x
+            an old reply     | CHOSEN; Promise a 6; Accept a 5 0 x
             catching up      | CHOSEN; Apply c 0 x
             a new leader     | CHOSEN; Promise b 6; Promise c 6; Propose 6 0 x; Propose 6 1 y
             a late leader    | Promise a 5; Promise b 5; Promise b 6; Promise c 6; Propose 6 0 y; Propose 5 0 x; Accept a 5 0 x
@@ -81,6 +82,7 @@ class AnyPaxosTest {
     @ParameterizedTest
     @CsvSource(delimiter = '~', quoteCharacter = '`', textBlock = """
             PromiseRises ~ Promise a [2,1]; Promise b [3,0]; Promise a [1,9] ~ promised['a'] = <<2, 1>> since event 1 at a
+            PromiseRises ~ CHOSEN; Promise a 6; Accept a 5 0 x; Promise a 5 ~ = 6 since event 6 at a
             SlotPromiseRises ~ PromiseSlot a 5 0; PromiseSlot a 9 1; PromiseSlot a 4 0 ~ [<<'a', 0>>] = 5 since event 1
             OneValueInABallot ~ CHOSEN; Propose 5 0 y ~ in proposals since event 3 at leader: Propose(b = 5, s = 0, v = 'x')
             QuorumHasPromised ~ CHOSEN; Promise a 6; Propose 6 1 y ~ promised['b'] = 5 since event 2 at b
@@ -114,6 +116,12 @@ class AnyPaxosTest {
         String sets = ",'Phase1Quorum':{'#set':[{'#set':['a','b']}]},'Phase2Quorum':{'#set':[{'#set':['a']}]}";
         assertThat(replay("PaxosRules", sets, twoPromise)).contains("run.ndjson: ok");
         assertThat(replay("PaxosRules", sets.replace("['a']", "['c']"), twoPromise)).contains("false-assumption");
+    }
+
+    @Test
+    void valuesOfDifferentTypesAreNotBlamedOnWhatIsNotLogged() throws IOException {
+        assertThat(replay("AnyPaxos", "", "CHOSEN; Propose 5 0 7")).contains("unknown", "cannot be compared")
+                .doesNotContain("the trace does not log");
     }
 
     @Test

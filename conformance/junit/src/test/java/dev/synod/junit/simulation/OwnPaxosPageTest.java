@@ -120,7 +120,7 @@ class OwnPaxosPageTest {
         withCluster(size, UnaryOperator.identity(), test -> {
             String result = test.check(1, 500).toString();
             System.out.println(size + " nodes, " + result);
-            assertThat(page).contains(size == 3 ? result : "test.check(1, 500)");
+            assertThat(page).contains(size == 3 ? result.replaceAll("steps.*", "steps") : "test.check(1, 500)");
         });
     }
 

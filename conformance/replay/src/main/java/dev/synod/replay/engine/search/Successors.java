@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class Successors {
+    /** Begins the note about an undefined expression. */
+    static final String CANNOT_EVALUATE = "Synod cannot evaluate ";
+
     private static final int[] NOTHING = {};
 
     /** What a trace says of a step besides whole values. */
@@ -158,7 +161,7 @@ public final class Successors {
         }
 
         void failed(RuntimeException e) {
-            notes.miss("Synod cannot evaluate " + plan.disjunct().name() + ": " + Evaluation.message(e));
+            notes.miss(CANNOT_EVALUATE + plan.disjunct().name() + ": " + Evaluation.message(e));
         }
 
         @Override

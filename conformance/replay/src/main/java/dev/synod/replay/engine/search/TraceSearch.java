@@ -478,8 +478,11 @@ public final class TraceSearch {
             if (known.lost != null) {
                 // Not a divergence: perhaps a state that was not looked at explains the event.
                 known.mayComeFirst = false;
+                // Logging more would not make an expression defined in the only state that there can be.
+                boolean undefined = count().equals(BigInteger.ONE) && steps.hidden.isEmpty()
+                        && known.lost.text().startsWith(Successors.CANNOT_EVALUATE);
                 return new Undecided(new Verdict.Unknown("no explanation was found for event " + event.n() + " ("
-                        + event.describe() + "), but " + known.lost, reader.unobserved()), known.lost.cause());
+                        + event.describe() + "), but " + known.lost, undefined ? List.of() : reader.unobserved()), known.lost.cause());
             }
             return new Refused(decoded, tried);
         }
