@@ -29,7 +29,8 @@ abstract class AbstractModulesMojo extends AbstractToolMojo {
             reports.add(report);
             StringBuilder command = again("verify");
             property(command, "synod.module", file.getFileName().toString().replaceFirst("\\.tla$", ""));
-            logTogether(ModuleStory.lines(report, withOtherProperties(command)), report.status().isFailure() ? getLog()::error : getLog()::info);
+            logTogether(ModuleStory.lines(report, withOtherProperties(command)),
+                    report.status().isFailure() ? getLog()::error : getLog()::info);
         }
         getLog().info(ModuleStory.summary(reports));
         List<String> bad = reports.stream().filter(report -> report.status().isFailure())

@@ -22,7 +22,7 @@ public final class CheckMojo extends AbstractModelsMojo {
     @Parameter(property = "synod.check.skip", defaultValue = "false")
     private boolean skipCheck;
 
-    /** Whether to also check the models that are expected to fail. If not set, only {@code skipTests} without a selection leaves them out. */
+    /** Whether to check the models that are meant to fail. If not set, only {@code skipTests} without a selection leaves them out. */
     @Parameter(property = "synod.failing")
     private Boolean failing;
 

@@ -32,7 +32,8 @@ class RedInputsTest {
     private static final List<String> MODELS =
             List.of("RedInvariant", "RedLiveness", "RedSymmetry", "RedView", "RedVacuous");
     private static final String ALL_RED = "5 models: 4 FAILED, 1 UNKNOWN";
-    private static final String BOUND = "<executions><execution><goals><goal>%s</goal></goals></execution></executions>";
+    private static final String BOUND =
+            "<executions><execution><goals><goal>%s</goal></goals></execution></executions>";
 
     @TempDir
     private Path project;
@@ -160,7 +161,8 @@ class RedInputsTest {
     }
 
     private String rerun(String output) throws Exception {
-        String command = Pattern.compile("rerun +mvn (.*)").matcher(output).results().findFirst().orElseThrow().group(1);
+        String command = Pattern.compile("rerun +mvn (.*)").matcher(output).results().findFirst().orElseThrow()
+                .group(1);
         assertThat(command).doesNotContain("secret");
         return RealMaven.build(project, command.split(" ")).failed();
     }
