@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /** The part of an audit that checks a proof. Only a proof that the kernel confirms passes. It needs the prover. */
@@ -102,12 +103,7 @@ final class ProofCheck {
 
     /** Returns the file whose existence says that this prover has proved the modules as they are now. */
     private Path passedMarker() throws IOException {
-        ContentHash inputs = new ContentHash().add("module", module.toRealPath().toString())
-                .add("modules", ProofResults.inputs(module, library))
-                .add("prover", KitFingerprint.of(Prover.class, Engine.class));
-        for (Path jar : library.stream().filter(Files::isRegularFile).toList()) {
-            inputs.add("jar", Files.readAllBytes(jar));
-        }
+        ContentHash inputs = CitedProofs.inputs(module, library).add("prover", KitFingerprint.of(Prover.class, Engine.class));
         return cache.resolve("audited-" + inputs.hex());
     }
 
@@ -115,25 +111,31 @@ final class ProofCheck {
         try {
             ModuleResult result = new ModuleProver(new ProofChecker().remembering(cache)).prove(module, library,
                     new ProofSession(),
-                    leaf -> endIf(leaf.standing() == CheckedLeaf.Standing.WRONG, ModuleResult.lines(leaf)),
-                    obligation -> endIf(obligation.isRefuted(), obligation.story()));
+                    leaf -> {
+                        if (leaf.standing() == CheckedLeaf.Standing.WRONG || leaf.standing() == CheckedLeaf.Standing.OPEN) {
+                            end(leaf.standing() == CheckedLeaf.Standing.WRONG, ModuleResult.lines(leaf));
+                        }
+                    }, obligation -> {
+                        if (obligation.isRefuted()) {
+                            end(true, obligation.story());
+                        }
+                    });
             attempt.outline(result.outline());
             result.failures(Judgement::story).stream().limit(1).forEach(failure::addAll);
             return result(result.verdict(), !result.unconfirmed().isEmpty());
         } catch (CancellationException e) {
-            if (!refuted) {
+            if (failure.isEmpty()) {
                 throw e;
             }
-            return Result.REFUTED;
+            return refuted ? Result.REFUTED : Result.UNKNOWN;
         }
     }
 
-    private void endIf(boolean isFalse, List<String> report) {
-        if (isFalse) {
-            refuted = true;
-            failure.addAll(report);
-            throw new CancellationException();
-        }
+    /** Ends the proof. An open step has used its whole time limit, and those after it often would too. */
+    private void end(boolean isFalse, List<String> report) {
+        refuted = isFalse;
+        failure.addAll(report);
+        throw new CancellationException();
     }
 
     private static Result result(ProofVerdict verdict, boolean unconfirmed) {
@@ -169,8 +171,9 @@ final class ProofCheck {
             case UNCONFIRMED -> new Finding(what, "UNKNOWN: the kernel has not confirmed it", Grade.UNDECIDED);
             default -> new Finding(what, "UNKNOWN: an obligation is open", Grade.UNDECIDED);
         });
-        findings.explain(Words.path(module) + ": the proof " + (refuted ? "fails" : "is not complete"));
-        failure.forEach(line -> findings.explain("  " + line));
-        findings.explain("  for all its obligations, run: synod prove " + Words.shell(Words.path(module)));
+        Consumer<String> explanation = result == Result.REFUTED ? findings::explain : findings::explainSymptom;
+        explanation.accept(Words.path(module) + ": the proof " + (refuted ? "fails" : "is not complete"));
+        failure.forEach(line -> explanation.accept("  " + line));
+        explanation.accept("  for all its obligations, run: synod prove " + Words.shell(Words.path(module)));
     }
 }
