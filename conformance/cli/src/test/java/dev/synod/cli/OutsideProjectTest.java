@@ -126,7 +126,7 @@ class OutsideProjectTest {
         assertThat(build.output())
                 .contains("no-safety/MCNoSafety: expected success, found safety failure")
                 .contains("OneHolder is false in state 8")
-                .contains("--model no-safety/MCNoSafety --rerun");
+                .contains("synod check");
     }
 
     /** No run leaves the specification, so the project's tests pass. */
