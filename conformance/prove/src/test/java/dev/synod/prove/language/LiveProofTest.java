@@ -55,6 +55,27 @@ class LiveProofTest {
 
     @Test
     @Tag("sweep")
+    void anAutomaticTheoremAmongWrittenOnesHasItsOwnStatus() throws Exception {
+        Path module = Files.writeString(project.resolve("P.tla"), """
+                ---- MODULE P ----
+                VARIABLE x
+                Spec == x = TRUE /\\ [][x' = x]_x
+                Invariant == x = TRUE
+                LEMMA Same == x = x OBVIOUS
+                THEOREM Spec => []Invariant
+                THEOREM Spec => x = FALSE
+                ====
+                """);
+        List<List<StepStatus>> seen = new CopyOnWriteArrayList<>();
+
+        live.check(module, ProofReader.read(module, List.of()), 1, steps -> seen.add(steps.get()));
+
+        assertThat(seen.get(seen.size() - 1)).extracting(StepStatus::status)
+                .containsExactly(Status.PROVED, Status.PROVED, Status.WRONG);
+    }
+
+    @Test
+    @Tag("sweep")
     void anUnchangedFailureIsShownAtOnceWhereItHasMoved() throws Exception {
         String failing = PROOF.replace(", Most", "");
         check(failing, BASE);
