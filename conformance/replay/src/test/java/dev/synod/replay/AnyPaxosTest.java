@@ -71,7 +71,7 @@ class AnyPaxosTest {
             any integers     | Promise a -1; Promise a 0; Promise a 9007199254740991
             snapshots        | CHOSEN; Install c 0; Restart c [] 0; Restart c [] -1; Apply c 0 x
             a disk           | CHOSEN; Restart a 5 -1; Recover a {'#map':[[0,[5,x]]]}; Apply a 0 x; Recover a {'#map':[]}
-            a chosen entry   | CHOSEN; Restart a 5 -1; Recover a {'#map':[[0,[0,x]]]}
+            a chosen entry   | CHOSEN; Restart a 5 -1; Recover a {'#map':[[0,[[],x]]]}
             slots apart      | PromiseSlot a 9 0; PromiseSlot b 9 0; Propose 9 0 x; Accept c 9 0 x; PromiseSlot c 1 1; \
                                PromiseSlot a 1 1; Propose 1 1 y; Accept c 1 1 y
             """, quoteCharacter = '`')
@@ -95,6 +95,7 @@ class AnyPaxosTest {
             ValueIsChosen ~ CHOSEN; Apply a 0 x; Propose 5 1 y; Accept a 5 1 y; Apply a 1 y ~ node |-> 'c'] \\notin votes
             SnapshotIsChosen ~ CHOSEN; Install c 1 ~ for t = 1
             DiskKeepsPromise ~ CHOSEN; Accept c 5 0 x; Restart c 0 -1 ~ promised['c'] = 5 since event 6 at c: Accept
+            DiskKeepsVotes ~ CHOSEN; Restart a 5 -1; Recover a {'#map':[[0,[0,x]]]} ~ in votes since event 4 at a
             RestartSkipsNothing ~ CHOSEN; Restart a 5 0 ~ applied[a] = -1
             DiskKeepsVotes ~ CHOSEN; Restart a 5 -1; Recover a {'#map':[]} ~ in votes since event 4 at a: Accept
             DiskKeepsVotes ~ CHOSEN; Restart a 5 -1; Recover a {'#map':[[0,[5,y]]]} ~ in votes since event 4 at a: Accept
