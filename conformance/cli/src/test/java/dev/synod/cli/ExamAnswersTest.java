@@ -43,6 +43,10 @@ class ExamAnswersTest {
 
         assertThat(CommandRun.of(run).ending(0)).contains("not violated in this run").doesNotContain("stuck");
         assertThat(CommandRun.of(List.of("replay", trace, "--specs", SPECS)).ending(3)).contains("system model");
+
+        Path logs = folder.resolve("logs");
+        CommandRun.of(List.of("run", "ricart-agrawala", "--faults", "loss=0.5", "--seed", 1, "--steps", 4, "--split", logs));
+        assertThat(CommandRun.of(List.of("replay", "--merge", logs, "--specs", SPECS)).ending(3)).contains("system model");
     }
 
     @Test

@@ -62,10 +62,13 @@ public record OutsideModelRun(List<String> lines, boolean isHarmed) {
         });
         lines.addAll(violations);
         // Some algorithms state no goal, and come to rest without one anyway.
-        boolean isStuck = endsWithoutGoal(simulation, result) && !endsWithoutGoal(simulation, withinModel(simulation));
+        boolean isAtRest = endsWithoutGoal(simulation, result);
+        boolean isStuck = isAtRest && !endsWithoutGoal(simulation, withinModel(simulation));
         if (isStuck) {
             lines.add("stuck: after " + Words.of(result.events(), "event")
                     + " no node takes another step; without these faults the run goes on or reaches its goal");
+        } else if (isAtRest) {
+            lines.add("progress not judged: the run comes to rest without a stated goal, also without these faults");
         }
         if (!holding.isEmpty()) {
             lines.add("not violated in this run: " + String.join(", ", holding.keySet()) + "; try other seeds");

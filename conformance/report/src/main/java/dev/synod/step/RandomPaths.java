@@ -79,7 +79,7 @@ final class RandomPaths {
         runs++;
         try {
             return attempts.get();
-        } catch (FailedMachineException reportedByTheBreadthFirstSearch) {
+        } catch (FailedMachineException | StepException reportedByTheBreadthFirstSearch) {
             return Optional.empty();
         }
     }

@@ -28,7 +28,11 @@ public final class AnswerNotation {
     private static final String ARROW = ">";
     private static final Pattern FORWARD = Pattern.compile("[-=\u2013\u2014]*>|[\u2192\u21d2\u27f6\u21a6]");
     private static final Pattern BACKWARD = Pattern.compile("<[-=\u2013\u2014]*|[\u2190\u21d0\u27f5]");
-    private static final Pattern LIST_NUMBER = Pattern.compile("^\\d+[.)]\\s+");
+    private static final String ENCLOSING = "[()\\[\\]{}\u27e8\u27e9\"'`]";
+    /** Only these separate words without relating them. Another sign could be an arrow, or a negation. */
+    private static final Pattern SEPARATOR = Pattern.compile(
+            ">*(?:[\\s,;:=|/&.\\-\\u2013\\u2014\\u2016\\u2225\\u2194]*|<[-=]+>)<*");
+    private static final Pattern LIST_NUMBER = Pattern.compile("^\\d+[.)]\\s*(?=\\D)");
     private static final Pattern BRACKETED = Pattern.compile("[(\\[{<\u27e8]([^()\\[\\]{}<>\u27e8\u27e9]+)[)\\]}>\u27e9]");
 
     /**
@@ -55,7 +59,7 @@ public final class AnswerNotation {
         shown = List.copyOf(like);
         isStrict = !like.isEmpty();
         List<String> texts = isStrict ? like : right;
-        String symbols = String.join(" ", texts).replaceAll("[-=]*>|[\\p{L}\\p{N}_\\s,:]", "");
+        String symbols = String.join(" ", texts).replaceAll("[-=]*>|[\\p{L}\\p{N}_\\s,:;|]|" + ENCLOSING, "");
         String letters = "\\p{L}\\p{N}_" + (symbols.isEmpty() ? "" : Pattern.quote(symbols));
         // A sign or a decimal point changes a number.
         word = Pattern.compile("(?:(?<![\\p{L}\\p{N}-])-(?=\\d))?(?:\\d+\\.\\d+|[" + letters + "]+)");
@@ -139,18 +143,19 @@ public final class AnswerNotation {
     private List<String> words(String text) {
         String plain = Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT)
                 .replace('\u2212', '-').replaceAll("(?<=\\S)\\s+to\\s+(?=\\S)", ARROW)
-                .replaceAll("(?<=\\S)\\s+and\\s+(?=\\S)", " ");
+                .replaceAll("(?<=\\S)\\s+and\\s+(?=\\S)|^from\\s+", " ");
         List<String> words = new ArrayList<>();
         Matcher matcher = word.matcher(plain);
         int end = 0;
         for (MatchResult found : matcher.results().toList()) {
-            String gap = words.isEmpty() ? "" : plain.substring(end, found.start()).strip();
+            String gap = words.isEmpty() ? "" : plain.substring(end, found.start()).replaceAll(ENCLOSING, "").strip();
             if (FORWARD.matcher(gap).matches()) {
                 words.add(words.remove(words.size() - 1) + ARROW + found.group());
             } else if (BACKWARD.matcher(gap).matches()) {
                 words.add(found.group() + ARROW + words.remove(words.size() - 1));
             } else {
-                words.add(found.group());
+                boolean isSeparator = SEPARATOR.matcher(gap).matches() && !gap.matches(">-+|-+<");
+                words.addAll(isSeparator ? List.of(found.group()) : List.of(gap, found.group()));
             }
             end = found.end();
         }

@@ -118,12 +118,7 @@ public final class Grader implements Closeable {
             return notGraded(name, List.of(Printable.line("A file cannot be read: " + e.getMessage())));
         }
         Grade grade = grade(new Submission(name, submission.files()), false, List.copyOf(changed));
-        if (places.size() > 1) {
-            // They may be those of several students. A place outside the directory is in an unpacked archive.
-            List<String> names = places.stream().map(place -> place.startsWith(folder) ? "./" + folder.relativize(place)
-                    : place.getFileName() + " in an archive").toList();
-            remarks.add(Printable.line("files from several directories, perhaps of several students: " + String.join(", ", names)));
-        }
+        MixedRow.remark(lab, folder, places, submission).map(Printable::line).ifPresent(remarks::add);
         return grade;
     }
 

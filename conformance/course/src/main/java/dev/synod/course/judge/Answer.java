@@ -2,6 +2,7 @@ package dev.synod.course.judge;
 
 import dev.synod.course.answers.AnswerNotation;
 import dev.synod.course.refinement.LimitedCheck;
+import dev.synod.course.refinement.Review;
 import dev.synod.trace.Printable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -38,6 +39,9 @@ final class Answer implements Judge {
         }
         AnswerNotation.Reading reading = notation.read(file, text);
         List<String> unread = reading.unreadable().stream().limit(5).map(LimitedCheck::line).toList();
+        if (!unread.isEmpty()) {
+            one.replayers().review(Review.UNREADABLE);
+        }
         Map<List<String>, String> right = lines(key);
         Map<List<String>, String> given = lines(reading);
         long hits = given.keySet().stream().filter(right::containsKey).count();

@@ -5,6 +5,8 @@ import org.jspecify.annotations.NullMarked;
 /** Why a teacher should look at points that were given. */
 @NullMarked
 public enum Review {
+    /** A line of an answer is in a notation that the lab does not know. */
+    UNREADABLE("unreadable answer"),
     /** A search has stopped at a limit. */
     CUT_SHORT("search cut short"),
     /** A search has stopped at a limit that the reference meets too. This is reported once for the lab, and marks no row. */

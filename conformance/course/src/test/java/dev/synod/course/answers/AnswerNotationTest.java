@@ -36,24 +36,31 @@ class AnswerNotationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"p2>p3 1", "P2 -> P3: 1", "p2\u2192p3 = 1", "p3 <- p2 1", "p2 to p3, 1", "(p2, p3): 1",
-        "1 p2>p3", "p2-p3 1"})
+        "1 p2>p3", "p2-p3 1", "(p3) <- (p2): 1", "from p2 to p3: 1"})
     void aChannelKeepsItsDirection(String text) {
         assertThat(entries(CUT, text)).containsExactly(List.of("1", "p2>p3"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"p3>p2 1", "p2 <- p3 1", "p2<p3 1", "(p3, p2): 1", "p2>p3 -1", "p2>p3 1.5"})
+    @ValueSource(strings = {"p3>p2 1", "p2 <- p3 1", "p2<p3 1", "(p3, p2): 1", "p2>p3 -1", "p2>p3 1.5",
+        "(p2) <- (p3): 1"})
     void anotherDirectionOrNumberIsAnotherEntry(String text) {
         assertThat(entries(CUT, text)).hasSize(1).doesNotContain(List.of("1", "p2>p3"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ac", "a -> c", "a c e", "a is concurrent with c", "My answer:"})
+    @ValueSource(strings = {"ac", "a -> c", "a c e", "a is concurrent with c", "My answer:", "a \u227a c",
+        "a \u27f9 c", "a \u2226 c", "a !|| c", "<a> -> <c>"})
     void aLineOfAnotherFormIsNamedAndIsNoEntry(String line) {
         AnswerNotation.Reading reading = PAIRS.read("answer.txt", "# pairs\n" + line);
 
         assertThat(reading.entries()).isEmpty();
         assertThat(reading.unreadable()).singleElement().asString().startsWith("answer.txt:2: cannot read \"" + line);
+    }
+
+    @Test
+    void bracketsInASampleOnlySeparate() {
+        assertThat(entries(new AnswerNotation(List.of("(x, y)"), List.of()), "(c, a)\na c")).containsOnly(List.of("a", "c"));
     }
 
     @Test

@@ -183,11 +183,11 @@ class DownloadTest {
                 submission,points,"colour","other colour",remark
                 "ada",6,6,0,"review: missing Other.txt"
                 "bert",6,6,0,"review: missing Other.txt"
-                "cleo_1",10,6,4,""
-                "dora.zip",10,6,4,""
-                "emil",10,6,4,""
-                "finn",6,6,0,"review: missing Other.txt"
-                """);
+                "cleo_1",10,6,4,"review: %1$s./, 1-rest.zip in an archive"
+                "dora.zip",10,6,4,"review: %1$s1-dora.zip in an archive, 2-rest.zip in an archive"
+                "emil",10,6,4,"review: %1$s./, ./rest"
+                "finn",6,6,0,"review: missing Other.txt, %1$s./, ./damaged.zip (not graded)"
+                """.formatted("files from several places, perhaps of several students: "));
         assertThat(results()).as("graded again").isEmpty();
     }
 

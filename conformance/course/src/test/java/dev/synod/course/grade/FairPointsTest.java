@@ -42,6 +42,7 @@ class FairPointsTest {
 
                 assertThat(mark.points()).as(encoding).isEqualTo(30);
                 assertThat(mark.story()).anyMatch(line -> line.startsWith(PAIRS + ":1: cannot read"));
+                assertThat(grader.review()).contains("unreadable answer");
             }
         }
     }
@@ -67,6 +68,10 @@ class FairPointsTest {
             OutputFile.writeString(folder.resolve("ben/concurrent.txt"), RIGHT);
             grader.grade(folder);
             assertThat(grader.review()).anyMatch(remark -> remark.endsWith("several students: ./ann, ./ben"));
+
+            OutputFile.writeString(folder.resolve("concurrent.txt"), "a c");
+            grader.grade(folder);
+            assertThat(grader.review()).anyMatch(remark -> remark.contains("./ben/concurrent.txt (not graded)"));
         }
     }
 }

@@ -59,16 +59,20 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
     /** Where merged logs diverge: after so many events of each log, the next event of one of them was rejected. */
     public record Rejection(List<Long> cut, int log) implements Detail {}
 
-    /** Returns a result with its warnings. */
-    public static ValidatedTrace of(ReplayResult result, List<Finding> warnings) {
-        ValidatedTrace trace = new ValidatedTrace(result, result.trace(), warnings, null, Cause.NONE);
-        // A lost message may look like a slow one, but the specification says nothing about such a run.
+    /** Accepts no run with faults outside the system model: a lost message may look like a slow one. */
+    public ValidatedTrace {
         boolean isAccepted = result.verdict() instanceof Verdict.Ok || result.verdict() instanceof Verdict.Known;
         if (isAccepted && result.header() != null && result.header().source().containsKey("outsideModel")) {
             Verdict unknown = new Verdict.Unknown("the run was made with faults outside the system model", List.of());
-            return of(trace.copy(result.trace(), unknown, result.events(), result.warnings()), warnings);
+            result = new ReplayResult(result.trace(), result.header(), unknown, result.complete(), result.events(), result.actions(),
+                    result.warnings(), result.duration(), result.coverage(), result.second(), result.steps(), result.open(),
+                    result.skipped());
         }
-        return trace;
+    }
+
+    /** Returns a result with its warnings. */
+    public static ValidatedTrace of(ReplayResult result, List<Finding> warnings) {
+        return new ValidatedTrace(result, result.trace(), warnings, null, Cause.NONE);
     }
 
     /** Returns the result for a trace that cannot be read. */
