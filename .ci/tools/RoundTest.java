@@ -122,6 +122,7 @@ final class RoundTest {
     @Test
     void aSharedModuleSelectsTheAlgorithmsThatCanUseIt() throws IOException {
         write("specs/lib/Lemmas_proof.tla", "");
+        write("specs/lib/README.md", "");
         assertEquals("p.Core p.First", selected());
         write("specs/g/lib/Family.tla", "");
         assertEquals("p.Core p.First other", selected());
