@@ -381,7 +381,8 @@ final class ModuleProofs {
         Duration tenth = Collections.max(List.of(GLANCE, settings.limit().dividedBy(10)));
         Duration limit = failed ? Collections.min(List.of(tenth, Duration.ofSeconds(1))) : tenth;
         List<String> texts = assumptions.stream().map(fact -> fact.label() + " " + spec.text(fact.position())).toList();
-        Optional<Path> searched = whole.map(cache -> cache.entry("no contradiction " + List.of(tenth, settings.portfolio().sorted(), texts)));
+        Optional<Path> searched =
+                whole.map(cache -> cache.entry("no contradiction " + List.of(tenth, settings.portfolio().sorted(), texts)));
         if (searched.filter(Files::exists).isPresent()) {
             return List.of();
         } else if (!contradict(assumptions, limit)) {

@@ -32,7 +32,7 @@ public record InvarianceClaim(Leaf leaf, Term invariant, ExprTerms terms) {
         return of(spec, invariant, List.of());
     }
 
-    /** Returns the claim with the cited {@link ConstantLemmas} and {@link GivenLemmas} among its facts. The caller must check their proofs. */
+    /** Returns the claim with the cited {@link ConstantLemmas} and {@link GivenLemmas} as facts. The caller must check their proofs. */
     public static InvarianceClaim withLemmas(ResolvedSpec spec, Definition invariant) {
         return of(spec, invariant, Stream.concat(ConstantLemmas.cited(spec).stream(), GivenLemmas.ofInduction(spec).stream())
                 .map(Step::position).toList());

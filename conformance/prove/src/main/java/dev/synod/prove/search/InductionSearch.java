@@ -247,7 +247,8 @@ public final class InductionSearch implements AutoCloseable {
         if (invariant.refuted().contains(premise)) {
             return new Lemma(premise, lemma, CompletableFuture.completedFuture(false));
         }
-        Predicate<LeafProof> search = each -> search(each, parent.equals(proof), form -> selection(form, about, premises, typed, time), time);
+        Predicate<LeafProof> search =
+                each -> search(each, parent.equals(proof), form -> selection(form, about, premises, typed, time), time);
         // Without conjuncts, the lemma belongs to a written proof, which uses what it cites in every case.
         List<Term> cited = invariant.conjuncts().isEmpty() ? List.of() : lemmasAboutVariables(lemma);
         return new Lemma(premise, lemma, CompletableFuture.supplyAsync(() -> {
