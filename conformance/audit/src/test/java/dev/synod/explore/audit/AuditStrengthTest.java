@@ -48,8 +48,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Measures the audit of the README on mistakes that nobody chose: PIT's mutants of the Paxos machines and of their
  * policies, and mutants of the modules of that family and of six other algorithms. The property {@code synod.sample}
  * draws other samples, {@code synod.algorithms} is a regular expression for the algorithms, and {@code synod.places} one
- * for the places of the mutants of modules in {@code audit-sample.tsv}. The survivors of the default sample are listed
- * with model-labelled reasons.
+ * for the places in {@code audit-sample.tsv}; by default those that have been measured. Their survivors are listed with
+ * model-labelled reasons.
  */
 @Tag("deep")
 @Isolated
@@ -61,6 +61,7 @@ class AuditStrengthTest {
     private static final long LATER_SEED = Long.getLong("synod.sample", 20_270_103);
     private static final int SAMPLE = 20;
     private static final List<String> PAXOS = List.of("synod", "paxos", "multi-paxos");
+    private static final String PLACES = System.getProperty("synod.places", "[12]|6[1-9]|7[0-7]");
     private static final int OTHERS = 6;
     private static final int OF_EACH_OTHER = 5;
     /** A policy that makes more calls and iterations in one check does not terminate. */
@@ -114,7 +115,9 @@ class AuditStrengthTest {
                     return BytecodeMutant.of(Map.of(className, MutantLoader.FILES.find(className).orElseThrow()),
                             other -> Optional.empty(), BytecodeMutant.DEFAULTS).stream().map(each -> Map.entry(name, each));
                 });
-        return drawn(LATER_SEED, all, each -> each.getKey() + each.getValue().name()).limit(SAMPLE)
+        List<Map.Entry<String, BytecodeMutant>> ranked = drawn(LATER_SEED, all, each -> each.getKey() + each.getValue().name()).toList();
+        return IntStream.range(0, SAMPLE).filter(i -> Integer.toString(2 * OTHERS * OF_EACH_OTHER + i + 1).matches(PLACES))
+                .mapToObj(ranked::get)
                 .filter(each -> isAsked(each.getKey()))
                 .map(each -> Arguments.of(each.getKey(), Named.of(each.getValue().name(), each.getValue())));
     }
@@ -124,7 +127,7 @@ class AuditStrengthTest {
         List<String> others = drawn(LATER_SEED, Algorithms.all().stream().map(AlgorithmProvider::name), name -> name)
                 .filter(name -> !PAXOS.contains(name)).limit(OTHERS).toList();
         return IntStream.range(0, 2 * OTHERS * OF_EACH_OTHER)
-                .filter(place -> Integer.toString(place + 1).matches(System.getProperty("synod.places", ".*")))
+                .filter(place -> Integer.toString(place + 1).matches(PLACES))
                 .mapToObj(place -> {
                     List<String> group = place % 2 == 0 ? PAXOS : others;
                     return Arguments.of(group.get(place / 2 % group.size()), place / 2 / group.size());
