@@ -206,7 +206,8 @@ final class Names {
         }
         Globals globals = unit.globals;
         Position at = call.position();
-        return unit.traced ? TracedTerms.library(definition.source(), terms, operands -> applied(operator, operands, firstSlots, globals, at))
+        return unit.traced
+                ? TracedTerms.library(definition.source(), terms, operands -> applied(operator, operands, firstSlots, globals, at))
                 : applied(operator, terms, firstSlots, globals, at);
     }
 
