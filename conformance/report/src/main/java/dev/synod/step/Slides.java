@@ -129,11 +129,13 @@ final class Slides {
             case INITIAL -> "The initial state.";
             case STUTTER -> "Nothing changes.";
             case RESTART -> move.node() + " restarts.";
-            case DROP -> "The network loses " + message(Objects.requireNonNull(move.letter()), false) + " on its way to " + move.node() + ".";
+            case DROP -> "The network loses " + message(Objects.requireNonNull(move.letter()), false)
+                    + " on its way to " + move.node() + ".";
             case DUPLICATE -> "The network duplicates " + message(Objects.requireNonNull(move.letter()), false) + ".";
             case LOGGED -> call + ", as logged; not checked.";
             case STEP -> move.received().isEmpty() ? call : move.node() + " receives "
-                    + move.received().stream().map(letter -> message(letter, false)).collect(Collectors.joining(", ")) + ": " + move.action() + ".";
+                    + move.received().stream().map(letter -> message(letter, false)).collect(Collectors.joining(", "))
+                    + ": " + move.action() + ".";
         };
     }
 

@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
 public final class RandomSchedules<S extends Record> {
     /** The steps of a run for each node; the lengths take turns. */
     private static final int[] LENGTHS = {15, 25, 40};
+    private static final List<Strategy> STRATEGIES = List.of(Strategy.values());
 
     private final LocalSteps<S> steps;
     private final Chance chance;
@@ -24,7 +25,7 @@ public final class RandomSchedules<S extends Record> {
 
     /** Returns the steps of a further run. */
     public List<Move<S>> next() {
-        Strategy strategy = Strategy.values()[made % Strategy.values().length];
+        Strategy strategy = STRATEGIES.get(made % STRATEGIES.size());
         int length = LENGTHS[made % LENGTHS.length] * steps.ensemble().nodes().size();
         Execution<S> run = new Execution<>(steps);
         Scheduler<S> scheduler = new Scheduler<>(run, strategy, Faults.ALL, length, chance.split("run " + made++));
