@@ -15,12 +15,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record IgnoredText(String file, PlusCalModule module) {
     /**
-     * Prose may follow an algorithm in its comment. It has neither the head of a process or procedure, nor a labelled
-     * statement or an assignment before a closing brace or "end".
+     * Prose may follow an algorithm in its comment. It has neither the head of a process or procedure, nor a complete
+     * assignment at its start, nor a statement before a closing brace or "end".
      */
-    private static final Pattern CODE = Pattern.compile("\\bprocess\\s*\\(?\\s*\\w+\\s*(?:=|\\\\in\\b)"
+    private static final Pattern CODE = Pattern.compile(
+            "(?m:^|[;}])\\s*(?:fair\\s*\\+?\\s*)?process\\s*\\(?\\s*\\w+\\s*(?:=|\\\\in\\b)"
+            + "|\\A[\\s;}]*(?:\\w+\\s*:\\s*)?[\\w.\\[\\]]+\\s*:=[^\\n]*;"
             + "|(?m:^|[;}])\\s*\\b(?:procedure|macro)\\s+\\w+\\s*\\([^()]*\\)\\s*(?:\\{|begin\\b|variables?\\b)"
-            + "|\\A[\\s;}]*(?:\\w+\\s*:|\\w+[^\\n]*:=|(?:assert|await|when|call|goto|if|else|either|or|while|with)\\b)"
+            + "|\\A[\\s;}]*(?:\\w+\\s*:(?=(?s:.*)(?::=|;|\\b(?:skip|assert|await|goto|call)\\b))"
+            + "|\\w+[^\\n]*:=|(?:assert|await|when|call|goto|if|else|either|or|while|with)\\b)"
             + "(?s:.*)(?:}|\\bend\\s+algorithm)[\\s;*]*\\z");
     private static final Pattern ALGORITHM = Pattern.compile("--(?:fair\\s+)?algorithm\\s+\\w+\\s*"
             + "(?:\\{|(?:variables?|define|macro|procedure|fair|process|begin)\\b)");

@@ -31,6 +31,9 @@ final class NameClashes {
     /** The start of a comparison of pc with a string, or with a set of them. */
     private static final String PC_IS = "\\bpc'?\\s*(?:\\[(?:[^\\[\\]]|\\[[^\\[\\]]*])*+])?'?\\s*"
             + "(?:=|#|/=|\\\\in|\\\\notin)\\s*(?:\\{[^{}]*)?";
+    /** A comparison of a process's pc with a name, through which any string may reach it. */
+    private static final Pattern PC_IS_NAMED = Pattern.compile("\\bpc'?\\s*\\[[^\\[\\]]*]'?\\s*"
+            + "(?:=|#|/=|\\\\in\\b|\\\\notin\\b)\\s*+(?!pc\\b)[A-Za-z]");
 
     /** A declaration in a part, which is a process, a procedure or the algorithm itself. */
     private record Declaration(String kind, String name, String translated, PlusCalTree part, int line) {
@@ -135,6 +138,10 @@ final class NameClashes {
             boolean readsPc = code.stream().anyMatch(each -> word("pc").matcher(names(each.text)).find());
             String compared = PC_IS + string + "|" + string + "\\s*[=#]\\s*pc\\b";
             use = first(Pattern.compile(readsPc && !isData ? string : compared), code.stream());
+            if (use.isEmpty() && code.stream().skip(1).anyMatch(each -> PC_IS_NAMED.matcher(each.text).find())) {
+                // As an index, the string is a process.
+                use = first(Pattern.compile("(?<!\\[)" + string), code.stream().skip(1));
+            }
         }
         // Among declarations of different kinds, a variable or a process keeps the name, and is what a formula means.
         boolean sameKind = ofKind(clash, VARIABLE).size() > 1 || labels.size() == clash.size();

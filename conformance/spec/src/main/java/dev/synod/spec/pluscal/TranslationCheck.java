@@ -107,15 +107,19 @@ public record TranslationCheck(String file, PlusCalModule module) {
         return found;
     }
 
-    /** Returns the modules that extend this one, directly or not. */
+    /** Returns the modules that extend or instantiate this one, directly or not. One with its own algorithm means its own labels. */
     private Map<String, String> extending(Map<String, String> modules) {
         Map<String, String> found = new LinkedHashMap<>();
         List<String> files = new ArrayList<>(List.of(file));
         for (int next = 0; next < files.size(); next++) {
             String name = files.get(next).replaceAll(".*[/\\\\]|\\.tla$", "");
             Pattern extendsIt = Pattern.compile("\\bEXTENDS\\s+(?:\\w+\\s*,\\s*)*" + Pattern.quote(name) + "\\b");
+            Pattern instantiatesIt = Pattern.compile("\\bINSTANCE\\s+" + Pattern.quote(name) + "\\b");
             modules.forEach((other, text) -> {
-                if (extendsIt.matcher(TlaSource.ofModule(text)).find() && found.put(other, text) == null) {
+                String code = TlaSource.ofModule(text);
+                boolean usesIt = extendsIt.matcher(code).find()
+                        || (instantiatesIt.matcher(code).find() && !text.matches("(?s).*--(fair\\s+)?algorithm\\b.*"));
+                if (usesIt && found.put(other, text) == null) {
                     files.add(other);
                 }
             });

@@ -37,6 +37,7 @@ class HiddenTranslationTest {
             cs     ¦ Inside == {"cs"}  Mutex == pc["a"] ∉ Inside
             cs     ¦ Fair == WF_vars(cs)
             commit ¦ Early == pc["a"] \\in {"Done", "commit"}
+            commit ¦ At(p, l) == pc[p] = l  Early(p) == At(p, "commit")
             a      ¦ Ends == <>(pc["a"] = "a")
             n      ¦ Small == n < 2
             n      ¦ Small == \\A i \\in 1..n : i < 2
@@ -72,6 +73,13 @@ class HiddenTranslationTest {
     }
 
     @Test
+    void soIsOneInAModuleThatInstantiatesTheAlgorithm() {
+        String model = "VARIABLES sent, pc\nI == INSTANCE M\nMutex == ~(pc[\"a\"] = \"cs\" /\\ pc[\"b\"] = \"cs\")";
+        assertThat(findings(module(CLASHING.formatted("")), model)).filteredOn(Finding::refuses).singleElement()
+                .asString().contains("MC.tla:4", "cs is ambiguous");
+    }
+
+    @Test
     void bothDeclarationsAreNamed() {
         assertThat(findings(module(CLASHING.formatted("") + "Small == n < 2"), "")).filteredOn(Finding::refuses)
                 .singleElement().asString().contains("M.tla:8", "variable of process a (line 5) is n_,",
@@ -84,6 +92,10 @@ class HiddenTranslationTest {
             error   ¦ ends in line 2 ¦ { { a: skip } }~b: assert FALSE } }
             error   ¦ ends in line 2 ¦ { { a: skip; } };~x := 1 } }
             error   ¦ ends in line 3 ¦ process p = 1 begin a: skip end process~end algorithm~process q \\in S begin
+            error   ¦ ends in line 2 ¦ { { a: skip } }~b: x := 2; } }~That is all.
+            error   ¦ ends in line 2 ¦ begin a: skip end algorithm;~b: x := 2;
+                    ¦                ¦ { { a: skip } }~Note: x stays in {0, 1}
+                    ¦                ¦ { { a: skip } }~In this version process 1 = the writer.
             warning ¦ only the first ¦ { { a: skip } } *)~(* --fair algorithm N { process (q = 2) { b: skip } }
             warning ¦ only the first ¦ { { a: skip } }~--algorithm N { process (q = 2) { b: skip } }
             warning ¦ Termination    ¦ { { a: skip } } *)~(* PlusCal options (-termination)

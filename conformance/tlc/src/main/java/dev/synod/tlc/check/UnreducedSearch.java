@@ -6,6 +6,7 @@ import dev.synod.tlc.check.ModelSearcher.Attempts;
 import dev.synod.tlc.result.CheckResult;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -36,7 +37,8 @@ record UnreducedSearch(Attempts first, Reductions.Plan plan, boolean recorded, b
             return first.with(Optional.of("a search without " + dropped + " confirmed the result"));
         }
         // A postcondition may be about the reduced search, such as its number of states.
-        boolean undecided = isUnfinished(second) || second.result() instanceof CheckResult.AssumptionFailed;
+        boolean undecided = isUnfinished(second)
+                || (second.result() instanceof CheckResult.AssumptionFailed && !isInvalid());
         if (undecided && plan.mayStand(trusted)) {
             warnings.add(Finding.of(FindingKind.UNTESTED_REDUCTION, "the result assumes that the reduction is valid: "
                     + "a search without " + dropped + " did not confirm it"));
@@ -54,8 +56,7 @@ record UnreducedSearch(Attempts first, Reductions.Plan plan, boolean recorded, b
      * that a model without a record gets.
      */
     private Attempts second(Search search) throws IOException, InterruptedException {
-        boolean invalid = plan.warning().filter(found -> found.kind() == FindingKind.INVALID_REDUCTION).isPresent();
-        if (trusted && !invalid && !(first.result() instanceof CheckResult.ToolCrash)) {
+        if (trusted && !isInvalid() && !(first.result() instanceof CheckResult.ToolCrash)) {
             Attempts quick = search.run(Optional.of(BY_ENGINE.plus(first.result().details().statistics().duration())));
             if (isUnfinished(quick) || confirms(quick)) {
                 return quick;
@@ -70,8 +71,14 @@ record UnreducedSearch(Attempts first, Reductions.Plan plan, boolean recorded, b
             return second.result() instanceof CheckResult.Success
                     && Doubts.vacuous(second.found().warnings()).isEmpty();
         }
-        return first.result() instanceof CheckResult.LivenessViolation
-                && second.result() instanceof CheckResult.LivenessViolation;
+        return first.result() instanceof CheckResult.LivenessViolation reduced
+                && second.result() instanceof CheckResult.LivenessViolation whole
+                && (reduced.candidates().isEmpty() || whole.candidates().isEmpty()
+                        || !Collections.disjoint(reduced.candidates(), whole.candidates()));
+    }
+
+    private boolean isInvalid() {
+        return plan.warning().filter(found -> found.kind() == FindingKind.INVALID_REDUCTION).isPresent();
     }
 
     private static boolean isUnfinished(Attempts attempts) {
