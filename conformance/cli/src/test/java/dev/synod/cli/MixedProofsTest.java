@@ -24,4 +24,20 @@ class MixedProofsTest {
         assertThat(CommandRun.of("prove", folder.toString(), "--specs", folder.toString(), "--refute").ending(1))
                 .containsSubsequence("A_proof", "skipped", "B_proof");
     }
+
+    @Test
+    void aClaimInTheFormOfAHintIsNotPassedOver(@TempDir Path folder) throws IOException {
+        Path module = Files.writeString(folder.resolve("H_proof.tla"), """
+                ---- MODULE H_proof ----
+                EXTENDS Naturals
+                VARIABLE x
+                Invariant == x \\in 0..2
+                Spec == x = 0 /\\ [][x' = IF x < 2 THEN x + 1 ELSE x]_x
+                LEMMA Same == x = x OBVIOUS
+                THEOREM Spec => [](x < 3)
+                THEOREM Bad == Invariant => Invariant'
+                ====
+                """);
+        assertThat(CommandRun.of("prove", module.toString(), "--specs", folder.toString()).ending(3)).contains("Bad");
+    }
 }

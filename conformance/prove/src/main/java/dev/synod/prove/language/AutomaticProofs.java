@@ -132,8 +132,14 @@ final class AutomaticProofs {
     }
 
     private ProofMethod method(Step step) {
-        return spec.definition(invariant).isEmpty() || GivenLemmas.isBundled(step) ? ProofMethod.WRITTEN
+        ProofMethod method = spec.definition(invariant).isEmpty() || GivenLemmas.isBundled(step) ? ProofMethod.WRITTEN
                 : ProofMethod.of(spec, step, invariant);
+        // A hint gets no verdict, so what the author may mean as a claim must not be taken for one.
+        return method == ProofMethod.HINT && ProofMethod.isOwn(spec, step) && isClaim(step) ? ProofMethod.WRITTEN : method;
+    }
+
+    private boolean isClaim(Step step) {
+        return step.proof() == null || spec.text(step.position()).stripLeading().startsWith("THEOREM");
     }
 
     private boolean isHint(Step step) {

@@ -9,9 +9,9 @@ import org.jspecify.annotations.NullMarked;
 final class UnsupportedForm extends RuntimeException {
     static final String ACCEPTED = "The automatic proof accepts Spec => F, where F consists of state predicates, []P, "
             + "[][A]_v, [](P => []Q), P ~> Q, <>P, []<>P, <>[]P and WF_v(A), joined by /\\ and by \\A over constant "
-            + "sets. Any other theorem needs a proof in steps, in a module that extends this one";
+            + "sets. Any other theorem needs a proof in steps";
     private static final String STRONG = "The automatic proof does not derive strong fairness. State the other "
-            + "conjuncts as a named theorem here, and prove this one in steps, in a module that extends this one";
+            + "conjuncts as a named theorem here, and prove this one in steps";
     private static final long serialVersionUID = 1L;
 
     UnsupportedForm(String message) {
