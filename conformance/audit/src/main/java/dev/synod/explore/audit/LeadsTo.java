@@ -68,6 +68,7 @@ final class LeadsTo {
     /** The constants and variables of the properties; other variables are not converted. */
     private final Set<String> used = new HashSet<>();
     private final Set<String> served = new TreeSet<>();
+    private final Set<String> unevaluated = new TreeSet<>();
     private final Map<Map<String, dev.synod.trace.Value>, Engine> engines = new HashMap<>();
 
     /** An instance of {@code P ~> Q} in a property, with the values of the quantified identifiers around it. */
@@ -102,7 +103,12 @@ final class LeadsTo {
         return served;
     }
 
-    ProgressCheck.Outcome check(AlgorithmProvider<?, ?> algorithm, ProgressCheck.Run run) {
+    /** Returns the properties that were given up, because they have no value in some state of a run. */
+    Set<String> unevaluated() {
+        return unevaluated;
+    }
+
+    ProgressRun.Outcome check(AlgorithmProvider<?, ?> algorithm, ProgressRun run) {
         Simulation<?, ?> simulation = run.of(algorithm);
         long lastStop = run.stops().values().stream().reduce(0L, Math::max);
         // The number of steps up to the last fault.
@@ -125,7 +131,7 @@ final class LeadsTo {
             boolean cut = result.ending() == SimulationResult.Ending.STEPS;
             Optional<String> missing = observer.follow(trace.toByteArray(), result.events(), faulty[0], cut);
             if (missing.isEmpty() || !cut || more == run.schedule().steps()) {
-                return new ProgressCheck.Outcome(result.events(), missing);
+                return new ProgressRun.Outcome(result.events(), missing);
             }
         }
     }
@@ -138,7 +144,7 @@ final class LeadsTo {
         private final Set<Value> stopped;
         private final List<Request> pending = new ArrayList<>();
 
-        Observer(Simulation<?, ?> simulation, ProgressCheck.Run run) {
+        Observer(Simulation<?, ?> simulation, ProgressRun run) {
             TraceHeader header = simulation.header();
             String nullName = Objects.requireNonNullElse(header.nullConstant(), "null");
             engine = engines.computeIfAbsent(header.constants(), given -> {
@@ -203,7 +209,7 @@ final class LeadsTo {
                     pending.removeIf(request -> request.property().equals(name)
                             && states.stream().anyMatch(state -> holds(request, 1, state)));
                 } catch (EvalException | LimitException e) {
-                    // The result names only the properties that could be evaluated.
+                    unevaluated.add(name);
                     names.remove(name);
                     served.remove(name);
                     pending.removeIf(request -> request.property().equals(name));

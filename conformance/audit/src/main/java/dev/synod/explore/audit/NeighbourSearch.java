@@ -73,6 +73,7 @@ final class NeighbourSearch {
     private int complete;
     private int cut;
     private int unusable;
+    private boolean timedOut;
 
     NeighbourSearch(ModelChecks.Selection models, CheckSettings settings, Findings findings) {
         this.models = models;
@@ -107,12 +108,15 @@ final class NeighbourSearch {
             }
             if (complete + cut + unusable == 0) {
                 return;
+            } else if (complete + cut == 0) {
+                findings.add(new Finding(WHAT, "not run: none of them can be evaluated", Grade.NOT_RUN));
+                return;
             }
             String verdict = "ok: " + complete + " searched completely and " + cut + " in part, "
                     + unusable + " cannot be evaluated; " + Words.of(states, "state");
             findings.add(new Finding(WHAT, verdict, Grade.GOOD));
-            // A module may have been edited meanwhile.
-            if (record.equals(record(module, quick))) {
+            // A module may have been edited meanwhile, and a search that ran out of time may end on an idle machine.
+            if (!timedOut && record.equals(record(module, quick))) {
                 Findings.write(record, verdict.getBytes(StandardCharsets.UTF_8));
             }
         } catch (ResolutionException | RefusedException | UnusableInputException e) {
@@ -164,6 +168,7 @@ final class NeighbourSearch {
         ModuleSource source = source(model.module());
         Configuration configuration = neighbour.configuration();
         AtomicLong seen = new AtomicLong();
+        long start = System.nanoTime();
         try {
             var loaded = ModelLoader.load(source, configuration, model.folder());
             // A constraint ends behaviours, and a reduction merges them, so neither has a fair one to judge.
@@ -195,6 +200,7 @@ final class NeighbourSearch {
         } catch (EvalException | LimitException | ResolutionException | RefusedException e) {
             unusable++;
         }
+        timedOut |= System.nanoTime() - start >= TIME.toNanos();
         return true;
     }
 

@@ -1,6 +1,7 @@
 package dev.synod.explore.audit;
 
 import dev.synod.explore.Schedule;
+import dev.synod.explore.audit.ProgressRun.Outcome;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.simulation.FaultPlan;
@@ -13,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,17 +51,6 @@ final class ProgressCheck {
     private static final List<FaultPlan> FAULTS = List.of(FaultPlan.ALL, DELAYS,
             FaultPlan.parse("loss=0.4,delay=1..10"), FaultPlan.parse("crash=0.01,downtime=1..30,delay=1..10"));
 
-    /** A run, with the time at which its faults end and the step after which each of some nodes stops for good. */
-    record Run(Schedule schedule, long faultsEnd, Map<NodeId, Long> stops) {
-        Simulation<?, ?> of(AlgorithmProvider<?, ?> algorithm) {
-            return schedule.of(algorithm).faultsEndAt(faultsEnd).downAfter(stops);
-        }
-    }
-
-    /** How many steps a run has taken, and what it has failed to reach. */
-    record Outcome(long steps, Optional<String> missing) {
-    }
-
     /** Nodes with one setting, and how many of them may stop; empty if nothing is promised under faults. */
     private record Instance(Ensemble<?, ?> ensemble, Map<String, String> setting, OptionalInt mostDown, boolean byGoal) {
     }
@@ -69,8 +60,10 @@ final class ProgressCheck {
 
     private final AlgorithmProvider<?, ?> algorithm;
     private final LeadsTo properties;
-    /** The first run without progress of each policy that has one. */
+    /** A run without progress of each policy that has one. */
     private final Map<String, Stuck> stuck = new LinkedHashMap<>();
+    /** The policies without progress in the present instance. Another setting may need another policy. */
+    private final Set<String> stuckHere = new HashSet<>();
     private int runs;
     private int mostDown;
 
@@ -91,15 +84,28 @@ final class ProgressCheck {
         List<String> policies = algorithm.policies().stream().filter(policy -> !excused.contains(policy)).toList();
         int mayBeStuck = algorithm.livelocking().isPresent() ? 0 : policies.size() - 1;
         List<Instance> instances = instances();
+        boolean fails = false;
         for (Instance instance : instances) {
+            stuckHere.clear();
             long all = (instance.byGoal() ? SIMULATED_STEPS : VALIDATED_STEPS) * (thorough ? THOROUGH : 1);
             for (String policy : policies) {
-                if (stuck.size() <= mayBeStuck) {
+                if (!fails && stuckHere.size() <= mayBeStuck) {
                     sample(instance, policy, seed, all / instances.size() / policies.size());
                 }
             }
+            fails |= !stuckHere.isEmpty() && stuckHere.size() > mayBeStuck;
         }
-        boolean fails = !stuck.isEmpty() && stuck.size() > mayBeStuck;
+        report(fails, failures, findings);
+        if (fails) {
+            findings.add(new Finding(WHAT, "FAILED: none after the faults have ended", Grade.WRONG));
+        } else {
+            passed(instances, policies.stream().filter(policy -> !stuck.containsKey(policy)).toList(), findings);
+        }
+    }
+
+    private void report(boolean fails, Path failures, Findings findings) {
+        properties.unevaluated().forEach(name -> findings.explainLast("note: " + algorithm.name() + ": " + name
+                + " is not checked, because it cannot be evaluated in a simulated run"));
         stuck.forEach((policy, first) -> {
             ByteArrayOutputStream trace = new ByteArrayOutputStream();
             first.run().note("failure", "No progress: " + first.story()).record(trace);
@@ -113,11 +119,6 @@ final class ProgressCheck {
                 findings.explainLast("note: " + line + ". If that is by design, name the policy in livelocking()");
             }
         });
-        if (fails) {
-            findings.add(new Finding(WHAT, "FAILED: none after the faults have ended", Grade.WRONG));
-        } else {
-            passed(instances, policies.stream().filter(policy -> !stuck.containsKey(policy)).toList(), findings);
-        }
     }
 
     private void passed(List<Instance> instances, List<String> policies, Findings findings) {
@@ -131,7 +132,7 @@ final class ProgressCheck {
         }
         String down = mostDown == 0 ? "" : ", with up to " + Words.of(mostDown, "node") + " down";
         findings.add(new Finding(WHAT, "ok: " + String.join(", ", goals) + " in " + Words.of(runs, "run") + " under "
-                + String.join(", ", policies) + down, Grade.GOOD));
+                + (policies.isEmpty() ? "a policy for each setting" : String.join(", ", policies)) + down, Grade.GOOD));
         boolean promised = instances.stream().anyMatch(instance -> instance.mostDown().isPresent());
         if (!promised && (!algorithm.network().isReliable() || instances.get(0).ensemble().crashes())) {
             findings.omit(Omission.UNDECLARED_PROGRESS);
@@ -183,15 +184,16 @@ final class ProgressCheck {
     /** Runs each seed without stops, and again with stops within the steps that it took, until the steps are spent. */
     private void sample(Instance instance, String policy, long seed, long steps) {
         int nodes = instance.ensemble().nodes().size();
-        for (long spent = 0, i = 0; spent < steps && !stuck.containsKey(policy); i++) {
+        for (long spent = 0, i = 0; spent < steps && !stuckHere.contains(policy); i++) {
             FaultPlan faults = instance.mostDown().isEmpty() ? DELAYS : FAULTS.get(runs / 2 % FAULTS.size());
             Schedule schedule = new Schedule(nodes, faults.possible(instance.ensemble()), policy, seed + runs,
                     STEPS * nodes * nodes, instance.setting());
             long faultsEnd = instance.byGoal() ? FAULTS_END : new Chance(schedule.seed()).between(1, VALIDATED_FAULTS_END);
-            long length = attempt(instance, new Run(schedule, faultsEnd, Map.of()));
+            long length = attempt(instance, new ProgressRun(schedule, faultsEnd, Map.of()));
             spent += length + RUN_COST;
-            if (instance.mostDown().orElse(0) > 0 && !stuck.containsKey(policy)) {
-                spent += attempt(instance, new Run(schedule, faultsEnd, stops(instance, i == 0, length, schedule.seed())));
+            if (instance.mostDown().orElse(0) > 0 && !stuckHere.contains(policy)) {
+                Map<NodeId, Long> stops = stops(instance, i == 0, length, schedule.seed());
+                spent += attempt(instance, new ProgressRun(schedule, faultsEnd, stops));
             }
         }
     }
@@ -209,7 +211,7 @@ final class ProgressCheck {
         return stops;
     }
 
-    private long attempt(Instance instance, Run run) {
+    private long attempt(Instance instance, ProgressRun run) {
         Simulation<?, ?> simulation = instance.byGoal() ? run.of(algorithm).untilDone() : run.of(algorithm);
         Outcome outcome = instance.byGoal() ? reach(simulation) : properties.check(algorithm, run);
         runs++;
@@ -219,6 +221,7 @@ final class ProgressCheck {
                     .append(run.schedule().arguments()).append(", though the faults end at tick ").append(run.faultsEnd());
             run.stops().forEach((node, step) -> story.append("; ").append(node).append(" stops after step ").append(step));
             simulation.steps(Math.max(outcome.steps(), run.schedule().steps()));
+            stuckHere.add(run.schedule().policy());
             stuck.put(run.schedule().policy(), new Stuck(simulation, story.toString()));
         });
         return outcome.steps();
