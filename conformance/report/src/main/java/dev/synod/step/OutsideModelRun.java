@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -47,12 +46,12 @@ public record OutsideModelRun(List<String> lines, boolean isHarmed) {
         subject.invariants().forEach(name -> holding.put(name, expressions.parse(name)));
         List<String> violations = new ArrayList<>();
         List<String> unevaluated = new ArrayList<>();
-        AtomicReference<Position> now = new AtomicReference<>(subject.start().position());
+        Position[] now = {subject.start().position()};
         SimulationResult<S> result = simulation.run(event -> {
-            now.set(subject.code().withProcess(now.get(), event.node(), event.transition().step().next()));
+            now[0] = subject.code().withProcess(now[0], event.node(), event.transition().step().next());
             holding.values().removeIf(invariant -> {
                 try {
-                    return !BoolValue.truth(invariant.value(null, now.get())) && violations.add("violated: "
+                    return !BoolValue.truth(invariant.value(null, now[0])) && violations.add("violated: "
                             + invariant.text() + ", first by event " + event.n() + ", " + event.transition().action().name()
                             + " at " + event.node());
                 } catch (StepException readsWhatTheCodeLacks) {

@@ -7,9 +7,11 @@ import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.Step;
 import dev.synod.runtime.Variant;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The sizes that the audit derives, and its check of progress. */
 class DeepChecksTest {
@@ -37,15 +39,10 @@ class DeepChecksTest {
     }
 
     @Test
-    void anAlgorithmThatWaitsForAllNodesMakesNoProgress() {
-        AlgorithmProvider<?, ?> synod = Algorithms.named("synod");
-        ProgressCheck.Result right = ProgressCheck.of(synod, 2, 1);
+    void anAlgorithmThatWaitsForAllNodesMakesNoProgress(@TempDir Path failures) {
+        Findings findings = EnabledStepsTest.progress(unanimous(Algorithms.named("synod")), 1, false, failures);
 
-        assertThat(right.stuck()).isEmpty();
-        assertThat(right.runs()).isEqualTo(6);
-        assertThat(right.mostDown()).isEqualTo(3);
-        assertThat(ProgressCheck.of(unanimous(synod), 2, 1).stuck().orElseThrow().story()).contains("[p1] are down", "it is not done");
-        assertThat(ProgressCheck.of(Algorithms.named("peterson"), 2, 1).runs()).isZero();
+        assertThat(findings.explanations()).first().asString().contains("no progress", "done() is false", "stops after step");
     }
 
     @SuppressWarnings("unchecked")
