@@ -130,7 +130,7 @@
         <include>traces/**</include>
         <include>impl/algorithms/src/*/java/**</include>
         <include>impl/runtime/src/main/resources/META-INF/rewrite/synod.yml</include>
-        <include>conformance/audit/src/test/resources/audit-survivors.tsv</include>
+        <include>conformance/audit/src/test/resources/audit-*.tsv</include>
         <include>conformance/audit/src/test/resources/surviving-mutants.tsv</include>
         <include>conformance/case-studies/**</include>
         <include>conformance/course/labs/*/handout.md</include>
