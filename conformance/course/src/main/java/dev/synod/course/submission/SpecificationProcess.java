@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * Evaluates specifications of submissions in a process of their own, which is ended when it takes too long or too much, and
@@ -176,7 +175,6 @@ public final class SpecificationProcess implements Closeable {
     }
 
     /** Asks the same for a lab that may ask for a proof in steps, in which no theorem is then proved automatically. */
-    @API(status = API.Status.INTERNAL)
     public Claims claims(Path module, String specification, List<String> properties, int seconds, boolean steps) throws NoAnswerException {
         return ask(Wire.frame(out -> {
             out.writeByte(SpecificationHost.CLAIMS);

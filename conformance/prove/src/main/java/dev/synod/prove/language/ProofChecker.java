@@ -1,14 +1,19 @@
 package dev.synod.prove.language;
 
+import dev.synod.prove.Obligations;
+import dev.synod.prove.Prover;
 import dev.synod.prove.backends.Backends;
 import dev.synod.prove.obligations.ConstantLemmas;
 import dev.synod.prove.reports.LiveProof;
 import dev.synod.prove.reports.ProofSession;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
 import dev.synod.prove.search.Search;
 import dev.synod.spec.sany.ProofReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
@@ -25,10 +30,6 @@ public final class ProofChecker {
 
     ProofChecker(ModuleProofs.Settings settings) {
         this.settings = settings;
-    }
-
-    ModuleProofs.Settings settings() {
-        return settings;
     }
 
     /** Creates a checker that spends up to ten seconds on each leaf and keeps no cache. */
@@ -93,6 +94,37 @@ public final class ProofChecker {
         try {
             return new ProofRun(module, library, ProofReader.read(module, library), settings, settings.prover(), pool, each,
                     session).check();
+        } finally {
+            pool.shutdownNow();
+        }
+    }
+
+    /**
+     * Proves all theorems of a module for one of Synod's front ends.
+     *
+     * @param automatic   proves the automatic theorems; if empty, a prover with this checker's limits does
+     * @param obligations receives the obligations instead of the leaves, if one induction decides the whole module
+     * @param inductions  receives the result of each induction
+     * @return the result of each theorem; empty if one induction decides the whole module
+     */
+    public Optional<CheckedProof> prove(Path module, List<Path> library, Optional<Prover> automatic, ProofSession session,
+            Consumer<CheckedLeaf> leaves, Consumer<Judgement> obligations, Consumer<InductionResult> inductions) {
+        Prover prover = automatic.orElseGet(settings::prover);
+        ProofReader.Read read = ProofReader.read(module, library);
+        if (ProofMethod.isOneInduction(read.resolved(), Obligations.invariant(prover))) {
+            inductions.accept(Obligations.prove(prover, module, library, obligations));
+            return Optional.empty();
+        }
+        ExecutorService pool = Search.pool();
+        try {
+            boolean edited = session.hasEnded();
+            ProofRun run = new ProofRun(module, library, read, settings, prover, pool, leaves, session);
+            if (edited) {
+                run.root().endAtAForgottenDefinition();
+            }
+            CheckedProof theorems = run.check();
+            run.inductions().forEach(inductions);
+            return Optional.of(theorems);
         } finally {
             pool.shutdownNow();
         }

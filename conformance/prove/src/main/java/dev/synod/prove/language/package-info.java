@@ -5,7 +5,7 @@
  * {@code search} proposes how to prove each, and {@code kernel} decides, through {@code temporal}, {@code encoding} and {@code solver}.
  * {@code entailment} tries the sorted encoding too. {@code counterexamples.leaves} and {@code reports} explain a failure.
  *
- * <p>{@code ModuleProver} is the entry for the front ends. {@code ProofMethod} says of each theorem whether it is written or automatic.
+ * <p>The front ends come in through {@code entry}. {@code ProofMethod} says of each theorem whether it is written or automatic.
  * {@code AutomaticProofs} orders the automatic ones so that none rests on itself, and {@code AutomaticStage} gives them what they cite.
  *
  * <p>A leaf that is not understood is reported as not checked. A theorem that uses an unproved one is proved up to that. When you add a

@@ -3,6 +3,8 @@ package dev.synod.prove.language;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.prove.ProofVerdict;
+import dev.synod.prove.entry.ModuleProver;
+import dev.synod.prove.entry.ModuleResult;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.results.Judgement;
 import java.io.IOException;

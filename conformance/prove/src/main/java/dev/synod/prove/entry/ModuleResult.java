@@ -1,7 +1,11 @@
-package dev.synod.prove.language;
+package dev.synod.prove.entry;
 
 import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofVerdict;
+import dev.synod.prove.language.CheckedLeaf;
+import dev.synod.prove.language.CheckedProof;
+import dev.synod.prove.language.CheckedTheorem;
+import dev.synod.prove.language.Outlines;
 import dev.synod.prove.reports.Outline;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.results.InductionResult;
@@ -14,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -23,7 +26,6 @@ import org.jspecify.annotations.NullMarked;
  * @param theorems   the result of each theorem; empty if one induction has decided the whole module
  * @param inductions that induction, or those of the automatic theorems
  */
-@API(status = API.Status.INTERNAL)
 @NullMarked
 public record ModuleResult(Path module, Optional<CheckedProof> theorems, List<InductionResult> inductions,
         ProofSession session) {

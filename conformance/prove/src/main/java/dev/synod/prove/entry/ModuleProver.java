@@ -1,36 +1,35 @@
-package dev.synod.prove.language;
+package dev.synod.prove.entry;
 
-import dev.synod.prove.Obligations;
 import dev.synod.prove.Prover;
+import dev.synod.prove.language.CheckedLeaf;
+import dev.synod.prove.language.CheckedProof;
+import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
-import dev.synod.prove.search.Search;
-import dev.synod.spec.sany.ProofReader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 
 /** Proves all theorems of a module, automatic and written. It is the entry for all of Synod's front ends. */
-@API(status = API.Status.INTERNAL)
 @NullMarked
 public final class ModuleProver {
-    private final ModuleProofs.Settings settings;
-    private final Prover prover;
+    private final ProofChecker checker;
+    private final Optional<Prover> prover;
 
     /** Takes the cache, the time limit and what counts as proved from a checker. */
     public ModuleProver(ProofChecker checker) {
-        this(checker, checker.settings().prover());
+        this.checker = checker;
+        prover = Optional.empty();
     }
 
     /** Takes a prover with other options for the automatic theorems. */
     public ModuleProver(ProofChecker checker, Prover prover) {
-        settings = checker.settings();
-        this.prover = prover;
+        this.checker = checker;
+        this.prover = Optional.of(prover);
     }
 
     /**
@@ -42,21 +41,9 @@ public final class ModuleProver {
      */
     public ModuleResult prove(Path module, List<Path> library, ProofSession session, Consumer<CheckedLeaf> leaves,
             Consumer<Judgement> obligations) {
-        ProofReader.Read read = ProofReader.read(module, library);
-        if (ProofMethod.isOneInduction(read.resolved(), Obligations.invariant(prover))) {
-            InductionResult result = Obligations.prove(prover, module, library, obligations);
-            return new ModuleResult(module, Optional.empty(), List.of(result), session);
-        }
-        ExecutorService pool = Search.pool();
-        try {
-            boolean edited = session.hasEnded();
-            ProofRun run = new ProofRun(module, library, read, settings, prover, pool, leaves, session);
-            if (edited) {
-                run.root().endAtAForgottenDefinition();
-            }
-            return new ModuleResult(module, Optional.of(run.check()), run.inductions(), session);
-        } finally {
-            pool.shutdownNow();
-        }
+        List<InductionResult> inductions = new ArrayList<>();
+        Optional<CheckedProof> theorems =
+                checker.prove(module, library, prover, session, leaves, obligations, inductions::add);
+        return new ModuleResult(module, theorems, List.copyOf(inductions), session);
     }
 }
