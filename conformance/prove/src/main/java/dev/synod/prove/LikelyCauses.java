@@ -33,7 +33,7 @@ import org.jspecify.annotations.NullMarked;
 record LikelyCauses(ResolvedSpec spec, String invariant, InvarianceClaim claim, Map<String, Term> conjuncts,
         List<Sample> reached) {
     /** The bundled operators that are defined only for finite sets and domains. */
-    private static final String FINITARY = "Cardinality|\\w*(Sum|Product|Fold)\\w*|Max|Min|SetToSeq|Quantify";
+    private static final String FINITARY = "\\w*(Cardinality|Sum|Product|Fold)\\w*|Max|Min|SetToSeq|Quantify";
 
     /** Returns the advice for the premises about a conjunct or a property. */
     String of(String goal) {

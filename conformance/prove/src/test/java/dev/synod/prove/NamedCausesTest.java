@@ -63,6 +63,17 @@ class NamedCausesTest {
     }
 
     @Test
+    void theSizeOfABagIsNamed() throws IOException {
+        ProofResult result = prove(within(1).kernelOnly(), """
+                INSTANCE Bags; VARIABLE bag
+                Invariant == IsABag(bag) /\\ BagCardinality(bag) % 2 = 0
+                Next == bag' = bag (+) SetToBag({1, 2})
+                THEOREM bag = EmptyBag /\\ [][Next]_bag => []Invariant""");
+
+        assertThat(result.toString()).contains("It uses BagCardinality, of which the kernel knows little.");
+    }
+
+    @Test
     void aTrueCountIsNotReportedBesideAWrongConjunct() throws IOException {
         ProofResult result = prove(within(1), """
                 CONSTANT Node; ASSUME IsFiniteSet(Node); VARIABLES yes, k; Small == Cardinality(yes) <= 11
