@@ -17,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class PartCharges {
     private static final String ACTIONS = "actions";
+    private static final String GIVEN_UP = "times before, and is given up";
 
     /** Judges a criterion again, with the submission's code for some actions and the reference's for the others. */
     interface Isolated {
@@ -39,7 +40,7 @@ final class PartCharges {
         for (int i = 0; i < original.size(); i++) {
             Criterion criterion = lab.criteria().get(i);
             Finding finding = original.get(i);
-            if (finding.decided() && actions(criterion).isEmpty() && finding.part().filter(tried::add).isPresent()) {
+            if (blamesAStep(finding) && actions(criterion).isEmpty() && tried.add(finding.part().orElseThrow())) {
                 chargePart(criterion, finding, isolated);
             }
         }
@@ -72,7 +73,7 @@ final class PartCharges {
         suspects.sort(Comparator.comparing(i -> !covering.contains(i)));
         for (int i : suspects) {
             Finding alone = isolated.judge(finder, actions(lab.criteria().get(i)));
-            if (alone.decided() && alone.part().isPresent()) {
+            if (blamesAStep(alone)) {
                 found.set(i, charged(source + ", run with only this part of the code,", alone));
                 return;
             }
@@ -80,6 +81,12 @@ final class PartCharges {
         if (parts.stream().map(found::get).allMatch(PartCharges::isFull)) {
             covering.forEach(i -> found.set(i, charged(source, finding)));
         }
+    }
+
+    /** A process that was ended too often fails at whatever step comes next, which says nothing about that step. */
+    private static boolean blamesAStep(Finding finding) {
+        return finding.decided() && finding.part().isPresent()
+                && finding.story().stream().noneMatch(line -> line.contains(GIVEN_UP));
     }
 
     private static Finding charged(String source, Finding finding) {
