@@ -52,6 +52,21 @@ class GeneratedHistoriesTest {
         return calls.stream().filter(call -> call.returned() && call.function.equals("read")).toList();
     }
 
+    /**
+     * Returns the last value of some reads that a later call cannot have seen: another value was read in between, and
+     * all calls that write the first one had returned before that. A counter only grows.
+     */
+    private static long staleValue(List<Call> calls, List<Call> reads, Call later) {
+        Call between = reads.get(reads.size() - 1);
+        assertThat(between.end).isLessThan(later.start);
+        return reads.stream().filter(read -> read.end < between.start && read.value != between.value)
+                .mapToLong(read -> read.value)
+                .filter(value -> calls.stream().filter(call -> call.key == later.key && call.value == value)
+                        .filter(call -> call.function.equals("write") || call.function.equals("cas"))
+                        .allMatch(call -> !call.outcome.equals("info") && call.end < between.start))
+                .reduce((earlier, last) -> last).orElseThrow();
+    }
+
     @Test
     void bothCommandsAgreeWithBruteForce() throws IOException {
         Set<Boolean> seen = new HashSet<>();
@@ -104,7 +119,8 @@ class GeneratedHistoriesTest {
 
         // Of five values, some write that has timed out explains any but the initial one.
         List<Call> reads = reads(calls).stream().filter(call -> call.key == 0).toList();
-        reads.get(reads.size() - 5).value = name.equals("register") ? 0 : reads.get(reads.size() - 40).value;
+        Call victim = reads.get(reads.size() - 5);
+        victim.value = name.equals("register") ? 0 : staleValue(calls, reads.subList(0, reads.size() - 39), victim);
         HistoryCheck.Result result = check(own.resolve("bad.json"), workload.lines(calls, false), workload.module(false));
         assertThat(result.verdict()).as("seed %d", SEED).isEqualTo(Verdict.NOT_LINEARIZABLE);
         assertThat(String.join("\n", result.lines())).contains("<==", "  state     m", "  false     ");
