@@ -206,7 +206,8 @@ final class Run<S extends Record, M> {
     }
 
     private boolean done() {
-        return ensemble.algorithm().done(nodes.stream().filter(node -> !node.traitor && !down.containsKey(node.machine.self()))
+        return ensemble.algorithm().done(nodes.stream()
+                .filter(node -> !node.traitor && !(node.stopped && down.containsKey(node.machine.self())))
                 .map(node -> node.state).toList());
     }
 
@@ -343,10 +344,10 @@ final class Run<S extends Record, M> {
         } else {
             travelling.forEach(letter -> send(node, letter));
         }
-        if (events >= steps || untilDone && done()) {
+        stopThoseDue();
+        if (events >= steps || untilDone && down.values().stream().allMatch(stop -> stop <= events) && done()) {
             over = true;
         }
-        stopThoseDue();
         if (node.doomed && !node.stopped && !node.hasBetrayed() && !transition.action().isEnvironment() && !over) {
             node.crash();
         }

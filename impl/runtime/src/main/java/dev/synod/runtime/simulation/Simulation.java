@@ -99,7 +99,7 @@ public final class Simulation<S extends Record, M> {
         return note("down", Sets.copyOf(those).toString());
     }
 
-    /** Does the same from later on: each of the nodes stops for good when the run has taken its number of steps. */
+    /** Stops each of some nodes for good after its number of the run's steps. {@link #untilDone} waits for the last stop. */
     public Simulation<S, M> downAfter(Map<NodeId, Long> stepsBefore) {
         down = new TreeMap<>(stepsBefore);
         return note("down", down.toString());

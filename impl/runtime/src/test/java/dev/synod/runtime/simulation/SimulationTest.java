@@ -88,6 +88,18 @@ class SimulationTest {
     }
 
     @Test
+    void aRunIsNotDoneBeforeItsLastStop() {
+        Simulation<Count, Counting.Message> simulation = counting(false, BUSY).steps(1000).untilDone();
+        NodeId leaving = simulation.ensemble().nodes().get(0);
+
+        SimulationResult<Count> result = simulation.downAfter(Map.of(leaving, 300L)).run();
+
+        assertThat(result.ending()).isEqualTo(Ending.DONE);
+        assertThat(result.events()).isEqualTo(300);
+        assertThat(result.stopped()).containsExactly(leaving);
+    }
+
+    @Test
     void noticesThatNothingIsGoingOn() {
         Policy<Count> idle = policy(turn -> turn.wakeAfter(1), turn -> turn.wakeAfter(1));
         assertThat(counting(false, idle).run().ending()).isEqualTo(Ending.STALLED);
