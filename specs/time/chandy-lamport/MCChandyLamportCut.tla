@@ -22,6 +22,11 @@ VARIABLES
 MostSends == 3
 OneSend   == 1
 
+\* Two processes with three coins, so that different amounts can be in one channel.
+Pair       == {p1, p2}
+BothWays   == {<<p1, p2>>, <<p2, p1>>}
+ThreeCoins == (p1 :> 3) @@ (p2 :> 0)
+
 Amounts(s) ==
   LET t == SelectSeq(s, LAMBDA m : m # Marker) IN [i \in DOMAIN t |-> t[i].amount]
 
