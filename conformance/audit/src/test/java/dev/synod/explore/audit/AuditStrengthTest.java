@@ -24,6 +24,7 @@ import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -35,21 +36,22 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Measures the audit of the README on mistakes that nobody chose: PIT's mutants of the Paxos machines and of their
- * policies, and mutants of the modules of that family and of six other algorithms. The property {@code synod.sample}
- * draws other samples, {@code synod.algorithms} is a regular expression for the algorithms, and {@code synod.places} one
- * for the places in {@code audit-sample.tsv}; by default those that have been measured. Their survivors are listed with
- * model-labelled reasons.
+ * policies, and mutants of the modules of that family and of six other algorithms. The last two kinds are listed in
+ * {@code audit-sample.tsv}, and {@code synod.places} is a regular expression for their places; all take an hour. The
+ * property {@code synod.sample} draws other samples, and {@code synod.algorithms} is a regular expression for the
+ * algorithms. Survivors are listed with model-labelled reasons.
  */
 @Tag("deep")
 @Isolated
@@ -57,8 +59,9 @@ class AuditStrengthTest {
     private static final Path SPECS = Path.of("../../specs");
     private static final Path SURVIVORS = Path.of("src/test/resources/audit-survivors.tsv");
     private static final long SEED = Long.getLong("synod.sample", 20_270_102);
-    /** The seed of the mutants of modules and policies. */
-    private static final long LATER_SEED = Long.getLong("synod.sample", 20_270_103);
+    private static final long MODULES_SEED = Long.getLong("synod.sample", 20_270_103);
+    private static final long POLICIES_SEED = Long.getLong("synod.sample", 20_270_104);
+    private static final Path LIST = Path.of("src/test/resources/audit-sample.tsv");
     private static final int SAMPLE = 20;
     private static final List<String> PAXOS = List.of("synod", "paxos", "multi-paxos");
     private static final String PLACES = System.getProperty("synod.places", "[12]|6[1-9]|7[0-7]");
@@ -73,21 +76,29 @@ class AuditStrengthTest {
     private static final Pattern REFUTED =
             Pattern.compile(".*(: violates |assumption|evaluation error|an obligation is false).*");
 
-    @TempDir
-    private static Path folder;
+    /** It is kept, so that a later run reuses the leaves of proofs. */
+    private static final Path FOLDER = Path.of("target/audit-strength").toAbsolutePath();
+    /** All mutants of modules share its virtual machines. */
+    private static final Audit OF_MODULES = audit(FOLDER.resolve("no-traces"));
+    private static final Audit.Shared MACHINES = OF_MODULES.share();
+
+    @AfterAll
+    static void endTheMachines() {
+        MACHINES.close();
+    }
 
     @BeforeAll
     static void copyTheSpecifications() throws IOException {
         try (Stream<Path> files = Files.walk(SPECS)) {
             for (Path file : files.filter(Files::isRegularFile).filter(file -> !file.startsWith(SPECS.resolve("target"))).toList()) {
                 Files.createDirectories(copyOf(file).getParent());
-                Files.copy(file, copyOf(file));
+                Files.copy(file, copyOf(file), StandardCopyOption.REPLACE_EXISTING);
             }
         }
     }
 
     private static Path copyOf(Path file) {
-        return folder.resolve("specs")
+        return FOLDER.resolve("specs")
                 .resolve(SPECS.toAbsolutePath().normalize().relativize(file.toAbsolutePath().normalize()));
     }
 
@@ -115,31 +126,39 @@ class AuditStrengthTest {
                     return BytecodeMutant.of(Map.of(className, MutantLoader.FILES.find(className).orElseThrow()),
                             other -> Optional.empty(), BytecodeMutant.DEFAULTS).stream().map(each -> Map.entry(name, each));
                 });
-        List<Map.Entry<String, BytecodeMutant>> ranked = drawn(LATER_SEED, all, each -> each.getKey() + each.getValue().name()).toList();
+        List<Map.Entry<String, BytecodeMutant>> ranked = drawn(POLICIES_SEED, all, each -> each.getKey() + each.getValue().name()).toList();
         return IntStream.range(0, SAMPLE).filter(i -> Integer.toString(2 * OTHERS * OF_EACH_OTHER + i + 1).matches(PLACES))
                 .mapToObj(ranked::get)
                 .filter(each -> isAsked(each.getKey()))
                 .map(each -> Arguments.of(each.getKey(), Named.of(each.getValue().name(), each.getValue())));
     }
 
-    /** Returns algorithms, each with a number among its mutants. The Paxos family and the others take turns. */
-    static Stream<Arguments> ofModules() {
-        List<String> others = drawn(LATER_SEED, Algorithms.all().stream().map(AlgorithmProvider::name), name -> name)
+    /** Returns algorithms, each with the key of a mutant. The Paxos family and the others take turns. */
+    static Stream<Arguments> ofModules() throws IOException {
+        if (System.getProperty("synod.sample") == null) {
+            return Files.readAllLines(LIST).stream().skip(1).limit(2 * OTHERS * OF_EACH_OTHER).map(line -> line.split("\t"))
+                    .filter(row -> row[0].matches(PLACES) && isAsked(row[1])).map(row -> Arguments.of(row[1], row[2]));
+        }
+        List<String> others = drawn(MODULES_SEED, Algorithms.all().stream().map(AlgorithmProvider::name), name -> name)
                 .filter(name -> !PAXOS.contains(name)).limit(OTHERS).toList();
         return IntStream.range(0, 2 * OTHERS * OF_EACH_OTHER)
                 .filter(place -> Integer.toString(place + 1).matches(PLACES))
                 .mapToObj(place -> {
                     List<String> group = place % 2 == 0 ? PAXOS : others;
-                    return Arguments.of(group.get(place / 2 % group.size()), place / 2 / group.size());
+                    String name = group.get(place / 2 % group.size());
+                    return Arguments.of(name, drawnMutant(name, place / 2 / group.size()).key());
                 }).filter(each -> isAsked((String) each.get()[0]));
     }
 
-    /** Returns the first mutants of an algorithm's modules, without those that are a mere evaluation error. */
-    static List<SpecMutant> mutants(String name, int count) {
-        Path module = new SpecFolders(List.of(folder.resolve("specs"))).module(Algorithms.named(name).spec());
-        Model main = ModelChecks.found(module.getParent(), new Findings()).first().get(0);
-        return drawn(LATER_SEED, UnparsedMutants.of(module).stream(), each -> name + each.key())
-                .filter(mutant -> canBeEvaluated(main, mutant)).limit(count).toList();
+    private static Path module(String name) {
+        return new SpecFolders(List.of(FOLDER.resolve("specs"))).module(Algorithms.named(name).spec());
+    }
+
+    /** Returns one of the mutants of an algorithm's modules that are not a mere evaluation error. */
+    private static SpecMutant drawnMutant(String name, int number) {
+        Model main = ModelChecks.found(module(name).getParent(), new Findings()).first().get(0);
+        return drawn(MODULES_SEED, UnparsedMutants.of(module(name)).stream(), each -> name + each.key())
+                .filter(mutant -> canBeEvaluated(main, mutant)).skip(number).findFirst().orElseThrow();
     }
 
     private static boolean canBeEvaluated(Model main, SpecMutant mutant) {
@@ -173,9 +192,9 @@ class AuditStrengthTest {
     }
 
     private static Audit audit(Path traces) {
-        CheckSettings settings = CheckSettings.defaults(folder.resolve("work"))
+        CheckSettings settings = CheckSettings.defaults(FOLDER.resolve("work"))
                 .with(RunOptions.DEFAULTS.withoutFailing("they find no mistake"));
-        return new Audit(folder.resolve("specs"), traces, settings, folder.resolve("failures")).brief(true)
+        return new Audit(FOLDER.resolve("specs"), traces, settings, FOLDER.resolve("failures")).brief(true)
                 .extent(Audit.Extent.FULL).mutants(List.of());
     }
 
@@ -212,7 +231,7 @@ class AuditStrengthTest {
         MutantLoader.restart(MOST_TICKS);
         try {
             AlgorithmProvider<?, ?> algorithm = MutantLoader.load(Algorithms.named(name), mutant);
-            cause = EnabledStepsTest.progress(algorithm, 1, false, folder).explanations().stream().findFirst();
+            cause = EnabledStepsTest.progress(algorithm, 1, false, FOLDER).explanations().stream().findFirst();
         } catch (FailedMachineException e) {
             cause = Optional.of("the policy fails: " + e.getMessage());
         } finally {
@@ -226,16 +245,13 @@ class AuditStrengthTest {
     /** The code is assumed to have the same mistake, so it is not run. */
     @ParameterizedTest
     @MethodSource("ofModules")
-    void aMistakeInTheModuleIsNamed(String name, int number) throws Exception {
-        SpecMutant mutant = mutants(name, number + 1).get(number);
-        Audit audit = audit(folder.resolve("no-traces"));
-        Audit.Shared machines = audit.share();
-        try (machines) {
-            Audit.Report report = with(mutant, () -> audit.run(name, CheckListener.NONE));
-            judge(name, mutant.key(), report, report.rows().stream()
-                    .filter(row -> row.standing() == Audit.Standing.WRONG && REFUTED.matcher(row.verdict()).matches())
-                    .findFirst());
-        }
+    void aMistakeInTheModuleIsNamed(String name, String key) throws Exception {
+        SpecMutant mutant = UnparsedMutants.of(module(name)).stream().filter(each -> each.key().equals(key)).findFirst()
+                .orElseThrow(() -> new TestAbortedException("the module no longer has the mutant " + key));
+        Audit.Report report = with(mutant, () -> OF_MODULES.run(name, CheckListener.NONE));
+        judge(name, key, report, report.rows().stream()
+                .filter(row -> row.standing() == Audit.Standing.WRONG && REFUTED.matcher(row.verdict()).matches())
+                .findFirst());
     }
 
     private static void judge(String name, String mutant, Audit.Report report, Optional<Audit.Row> cause)
