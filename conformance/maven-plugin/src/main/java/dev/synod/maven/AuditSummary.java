@@ -4,19 +4,14 @@ import dev.synod.explore.audit.Audit;
 import dev.synod.tlc.Words;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The short form of an audit: one line for each algorithm, and one for all. */
 @NullMarked
 final class AuditSummary {
     private static final int MOST_FAILURES = 4;
-    /** Changed counts and stale recordings mostly follow from another mistake. */
-    private static final Pattern BOOKKEEPING = Pattern.compile("pinned|out of date");
 
     private AuditSummary() {
     }
@@ -31,18 +26,13 @@ final class AuditSummary {
         boolean anyWrong = failed.stream().anyMatch(report -> report.standing() == Audit.Standing.WRONG);
         text.append(anyWrong ? ": checks failed; see above for what went wrong.\n" : ": result unknown; see above for the reason.\n");
         for (Audit.Report report : failed) {
-            List<Audit.Row> wrong = new ArrayList<>(rows(report, Audit.Standing.WRONG));
-            Collections.reverse(wrong);
-            Stream.concat(wrong.stream(), rows(report, Audit.Standing.UNDECIDED).stream())
-                    .sorted(Comparator.comparing(row -> BOOKKEEPING.matcher(row.verdict()).find()))
+            List<Audit.Row> rows = new ArrayList<>(report.rows());
+            Collections.reverse(rows);
+            rows.stream().filter(row -> row.standing() == Audit.Standing.WRONG || row.standing() == Audit.Standing.UNDECIDED)
                     .limit(MOST_FAILURES)
                     .forEach(row -> text.append("  " + report.algorithm() + ", " + row.what() + ": " + row.verdict() + "\n"));
         }
         return text.toString();
-    }
-
-    private static List<Audit.Row> rows(Audit.Report report, Audit.Standing standing) {
-        return report.rows().stream().filter(row -> row.standing() == standing).toList();
     }
 
     static String total(Audit audit, List<Audit.Report> reports) {

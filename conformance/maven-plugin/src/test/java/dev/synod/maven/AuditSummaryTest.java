@@ -25,6 +25,8 @@ class AuditSummaryTest {
     void theCauseComesBeforeItsConsequences() {
         assertThat(message(RECORDING, RECORDING, COUNT, COUNT, CAUSE))
                 .containsSubsequence("checks failed", "violates Agreement", "pinned", "out of date");
+        assertThat(message(COUNT, RECORDING, row("proof P", "UNKNOWN: an obligation is open", Standing.UNDECIDED)))
+                .containsSubsequence("checks failed", "is open", "pinned");
     }
 
     @Test

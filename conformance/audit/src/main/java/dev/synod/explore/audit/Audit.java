@@ -279,7 +279,6 @@ public class Audit {
             models.others(oneModel, () -> brief ? List.of()
                     : ExplorerModel.of(algorithm, specs, settings.library(), settings.work(), loaded).stream().toList());
             neighbours(module, models, basic, findings);
-            prove(algorithm.name(), proofs, progress, findings);
             Duration resumed = Costs.threadTime();
             code.guidedSearch(sample);
             code.mutants(mutants == null ? Mutants.of(algorithm.name()) : mutants, progress);
@@ -290,6 +289,7 @@ public class Audit {
         findings.check("explorer",
                 () -> new ExplorerChecks(specs, settings.library(), failures, machine.writeLock(), findings)
                         .run(algorithm, explored, results(), progress, loaded));
+        prove(algorithm.name(), proofs, progress, findings);
         Report report = report(algorithm.name(), findings);
         results().recordAudit(report.algorithm(), report.json());
         return report;
@@ -335,11 +335,7 @@ public class Audit {
                         machine.writeLock().unlock();
                     }
                 });
-                boolean open = findings.all().stream().anyMatch(row -> row.what().equals(what) && row.grade() == Grade.UNDECIDED);
-                if (open && !proof.equals(proofs.get(proofs.size() - 1))) {
-                    findings.add(new Finding("later proofs", "not run: an earlier one is not complete", Grade.NOT_RUN));
-                    return;
-                }
+                findings.stopAtSymptoms();
             }
         }
     }
@@ -383,10 +379,10 @@ public class Audit {
         if (module.isPresent()) {
             neighbours(module.get(), models, extent == Extent.BASIC, findings);
         }
-        prove(name, proofs, line -> { }, findings);
         findings.check("names and properties",
                 () -> ModelChecks.passedOver(Mistakes.passedOver(ManifestReader.read(folder.resolve(ManifestReader.FILE_NAME))), findings));
         ModelChecks.liveness(folder, name, findings);
+        prove(name, proofs, line -> { }, findings);
         costs().record(name, models.processorTime(), running);
         return report(name, findings);
     }

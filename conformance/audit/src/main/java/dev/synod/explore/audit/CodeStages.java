@@ -85,8 +85,8 @@ final class CodeStages {
         findings.check("adversarial schedules", () -> new SearchCheck(algorithm, specs, library, failures, findings)
                 .run(replayer, sample.seed(), sample.thorough()));
         // A difference in a step is a nearer cause than a run that is stuck, so progress comes last.
-        findings.check("progress", () -> new ProgressCheck(algorithm, new LeadsTo(module, library, models, replayer))
-                .run(sample.seed(), sample.thorough(), failures, findings));
+        findings.check("progress", () -> new ProgressCheck(algorithm, new LeadsTo(module, library, models, replayer),
+                failures).run(sample.seed(), sample.thorough(), findings));
     }
 
     /**

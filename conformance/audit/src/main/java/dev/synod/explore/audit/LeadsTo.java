@@ -21,6 +21,7 @@ import dev.synod.replay.result.ReplayResult;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.simulation.SimulationResult;
+import dev.synod.runtime.values.NodeId;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
@@ -64,11 +65,14 @@ final class LeadsTo {
 
     private final ModuleSource source;
     private final Replayer replayer;
+    /** The properties with a {@code P ~> Q}, and those of them that are still evaluated. */
+    private final Set<String> stated = new TreeSet<>();
     private final Set<String> names = new TreeSet<>();
     /** The constants and variables of the properties; other variables are not converted. */
     private final Set<String> used = new HashSet<>();
     private final Set<String> served = new TreeSet<>();
-    private final Set<String> unevaluated = new TreeSet<>();
+    /** The properties that have a part which some run could not refute. */
+    private final Set<String> partial = new HashSet<>();
     private final Map<Map<String, dev.synod.trace.Value>, Engine> engines = new HashMap<>();
 
     /** An instance of {@code P ~> Q} in a property, with the values of the quantified identifiers around it. */
@@ -83,14 +87,14 @@ final class LeadsTo {
         this.replayer = replayer;
         ResolvedSpec spec = source.resolve(Overrides.NONE);
         for (Model model : models.expecting(ExpectedResult.SUCCESS)) {
-            for (String name : models.unconditional(model, Keyword.PROPERTY, spec)) {
-                Expr property = spec.definition(name).orElseThrow().body();
-                Exprs.reach(property, new HashSet<>(), part -> {
-                    if (part.is(Builtin.LEADS_TO) && names.add(name)) {
-                        Exprs.declared(property).forEach(symbol -> used.add(symbol.name()));
+            for (String name : ModelChecks.configuration(model).names(Keyword.PROPERTY)) {
+                spec.definition(name).ifPresent(property -> Exprs.reach(property.body(), new HashSet<>(), part -> {
+                    if (part.is(Builtin.LEADS_TO) && stated.add(name)) {
+                        Exprs.declared(property.body()).forEach(symbol -> used.add(symbol.name()));
                     }
-                });
+                }));
             }
+            models.unconditional(model, Keyword.PROPERTY, spec).stream().filter(stated::contains).forEach(names::add);
         }
     }
 
@@ -103,9 +107,10 @@ final class LeadsTo {
         return served;
     }
 
-    /** Returns the properties that were given up, because they have no value in some state of a run. */
-    Set<String> unevaluated() {
-        return unevaluated;
+    /** Returns in words the properties that the runs so far have not tested, or only in part. */
+    List<String> unchecked() {
+        return stated.stream().filter(name -> !served.contains(name) || partial.contains(name))
+                .map(name -> served.contains(name) ? "a part of " + name : name).toList();
     }
 
     ProgressRun.Outcome check(AlgorithmProvider<?, ?> algorithm, ProgressRun run) {
@@ -121,7 +126,6 @@ final class LeadsTo {
                 }
             });
         }
-        Observer observer = new Observer(simulation, run);
         for (long more = FIRST_STEPS;; more = Math.min(4 * more, run.schedule().steps())) {
             ByteArrayOutputStream trace = new ByteArrayOutputStream();
             SimulationResult<?> result = simulation.steps(faulty[0] + more).record(trace);
@@ -129,14 +133,15 @@ final class LeadsTo {
                 throw failure;
             });
             boolean cut = result.ending() == SimulationResult.Ending.STEPS;
-            Optional<String> missing = observer.follow(trace.toByteArray(), result.events(), faulty[0], cut);
+            Optional<String> missing = new Observer(simulation.header(), result.stopped())
+                    .follow(trace.toByteArray(), result.events(), faulty[0], cut);
             if (missing.isEmpty() || !cut || more == run.schedule().steps()) {
-                return new ProgressRun.Outcome(result.events(), missing);
+                return new ProgressRun.Outcome(result, missing);
             }
         }
     }
 
-    /** Follows the requests in the runs of one simulation. */
+    /** Follows the requests in one run. */
     private final class Observer {
         private final Engine engine;
         private final Evaluator evaluator;
@@ -144,8 +149,7 @@ final class LeadsTo {
         private final Set<Value> stopped;
         private final List<Request> pending = new ArrayList<>();
 
-        Observer(Simulation<?, ?> simulation, ProgressRun run) {
-            TraceHeader header = simulation.header();
+        Observer(TraceHeader header, Set<NodeId> down) {
             String nullName = Objects.requireNonNullElse(header.nullConstant(), "null");
             engine = engines.computeIfAbsent(header.constants(), given -> {
                 Map<String, dev.synod.trace.Value> constants = new LinkedHashMap<>(given);
@@ -160,13 +164,12 @@ final class LeadsTo {
             evaluator = new Evaluator(engine);
             Value nothing = engine.atoms().model(nullName);
             plain = new PlainValues(engine.atoms(), domain -> domain.allMatch(Atom::isString), nothing);
-            stopped = run.stops().keySet().stream().map(node -> plain.of(dev.synod.trace.Value.of(node.name())))
+            stopped = down.stream().map(node -> plain.of(dev.synod.trace.Value.of(node.name())))
                     .collect(Collectors.toSet());
         }
 
         /** Returns what is not served at the end of a trace, whose faults end after some events. */
         Optional<String> follow(byte[] trace, long length, long faulty, boolean cut) {
-            pending.clear();
             try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(trace), "a run");
                     TraceReader again = TraceReader.of(new ByteArrayInputStream(trace), "a run")) {
                 // Converting a state costs much. It is needless if the event shows that no used variable changed.
@@ -201,6 +204,9 @@ final class LeadsTo {
                     if (begins) {
                         Expr body = engine.spec().definition(name).orElseThrow().body();
                         expand(new Request(name, body, engine.top(), List.of()), events, all);
+                        if (all.isEmpty() && partial.contains(name) && stopped.isEmpty() && !served.contains(name)) {
+                            names.remove(name);
+                        }
                     }
                     all.removeIf(request -> !states.stream().allMatch(state -> holds(request, 0, state)));
                     if (pending.addAll(all)) {
@@ -209,7 +215,6 @@ final class LeadsTo {
                     pending.removeIf(request -> request.property().equals(name)
                             && states.stream().anyMatch(state -> holds(request, 1, state)));
                 } catch (EvalException | LimitException e) {
-                    unevaluated.add(name);
                     names.remove(name);
                     served.remove(name);
                     pending.removeIf(request -> request.property().equals(name));
@@ -222,18 +227,32 @@ final class LeadsTo {
         }
 
         /**
-         * Collects the instances of {@code P ~> Q} that a formula implies, for the nodes that stay up. Of an infinite
-         * set it takes the numbers that a counter can have reached; fewer instances only check less.
+         * Collects the instances of {@code P ~> Q} that a formula implies, for the nodes that stay up, and notes what
+         * is left out. Of an infinite set it takes the numbers that a counter can have reached.
          */
         private void expand(Request whole, long events, List<Request> found) {
             Expr formula = whole.formula();
             Context context = whole.context();
             Definition definition = engine.definition(formula);
-            if (formula.is(Builtin.LEADS_TO)) {
-                boolean ofStates = formula.parts().stream()
-                        .allMatch(side -> TemporalFormula.level(side, context).atMost(Level.STATE));
-                if (ofStates && !needsStopped(formula.parts().get(1))) {
+            State none = engine.unknown();
+            Expr left = formula.parts().isEmpty() ? formula : formula.parts().get(0);
+            if (formula.is(Builtin.LEADS_TO) && isAtMost(Level.STATE, left, context)) {
+                Expr right = formula.parts().get(1);
+                if (right.is(Builtin.EVENTUALLY) || right.is(Builtin.ALWAYS)) {
+                    // P ~> <>Q is P ~> Q, and P ~> []Q implies it.
+                    if (right.is(Builtin.ALWAYS)) {
+                        partial.add(whole.property());
+                    }
+                    Expr weaker = new Expr.Op(Builtin.LEADS_TO, List.of(left, right.parts().get(0)), left.position());
+                    expand(whole.part(weaker, context), events, found);
+                } else if (!isAtMost(Level.STATE, right, context) || needsStopped(right)) {
+                    partial.add(whole.property());
+                } else {
                     found.add(whole);
+                }
+            } else if (formula.is(Builtin.IMPLIES) && isAtMost(Level.CONSTANT, left, context)) {
+                if (evaluator.holds(left, context, none, none)) {
+                    expand(whole.part(formula.parts().get(1), context), events, found);
                 }
             } else if (formula.is(Builtin.AND)) {
                 formula.parts().forEach(part -> expand(whole.part(part, context), events, found));
@@ -247,7 +266,6 @@ final class LeadsTo {
                 List<Expr.Range> others = all.ranges().subList(1, all.ranges().size());
                 Expr rest = others.isEmpty() ? all.body()
                         : new Expr.Bind(all.binder(), others, all.body(), all.position());
-                State none = engine.unknown();
                 SetValue set = SetValue.cast(evaluator.value(Objects.requireNonNull(first.set()), context, none, none));
                 List<Value> elements = set.isEnumerable() ? Order.sorted(set) : LongStream.rangeClosed(0, events + 1)
                         .<Value>mapToObj(IntValue::of).filter(set::contains).toList();
@@ -259,7 +277,13 @@ final class LeadsTo {
                         expand(new Request(whole.property(), rest, inner, values), events, found);
                     }
                 }
+            } else {
+                partial.add(whole.property());
             }
+        }
+
+        private static boolean isAtMost(Level level, Expr formula, Context context) {
+            return TemporalFormula.level(formula, context).atMost(level);
         }
 
         /** Returns whether a formula mentions a constant that has a stopped node, and so may wait for that node. */

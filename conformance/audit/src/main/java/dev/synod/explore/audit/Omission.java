@@ -19,6 +19,7 @@ enum Omission {
     PROOFS("proofs", "synod audit NAME"),
     UNSUPPORTED_STEPS("the comparison of steps", "not supported; the table says why"),
     UNSTATED_PROGRESS("progress", "it needs mostDown() and done() in the provider, or P ~> Q in a model"),
+    UNCHECKED_PROPERTIES("some P ~> Q in runs of the code", "the table names them"),
     UNDECLARED_PROGRESS("progress under faults", "it needs mostDown() in the provider, and no rounds"),
     STUCK_POLICIES("progress under every policy", "it needs livelocking() in the provider"),
     EXPLORATION("exploration", "synod audit NAME --explore"),

@@ -4,6 +4,7 @@ import dev.synod.explore.Schedule;
 import dev.synod.explore.audit.ProgressRun.Outcome;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Ensemble;
+import dev.synod.runtime.Machine;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.simulation.SimulationResult;
@@ -12,24 +13,25 @@ import dev.synod.runtime.values.NodeId;
 import dev.synod.tlc.Words;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
-import java.util.AbstractList;
+import java.util.AbstractCollection;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Checks that an algorithm makes progress once faults end, under each policy and setting, while nodes stop at any step.
- *
- * <p>Progress is stated, and never inferred from the code: it is {@link AlgorithmProvider#done} if the provider
- * promises that with {@link AlgorithmProvider#mostDown}, and otherwise the {@link LeadsTo} properties of the models.
+ * Progress is stated, and never inferred from the code: see {@link Goal}.
  */
 @NullMarked
 final class ProgressCheck {
@@ -41,9 +43,7 @@ final class ProgressCheck {
     private static final int VALIDATED_FAULTS_END = 200;
     /** A run gets this many steps for each pair of nodes. */
     private static final long STEPS = 400;
-    /** The steps that all simulated runs, or all validated ones, share; and the factor for a thorough audit. */
-    private static final long SIMULATED_STEPS = 100_000;
-    private static final long VALIDATED_STEPS = 10_000;
+    /** A thorough audit takes so many times as many steps. */
     private static final int THOROUGH = 6;
     /** Starting a run costs about as much as so many steps. */
     private static final int RUN_COST = 40;
@@ -51,29 +51,44 @@ final class ProgressCheck {
     private static final List<FaultPlan> FAULTS = List.of(FaultPlan.ALL, DELAYS,
             FaultPlan.parse("loss=0.4,delay=1..10"), FaultPlan.parse("crash=0.01,downtime=1..30,delay=1..10"));
 
-    /** Nodes with one setting, and how many of them may stop; empty if nothing is promised under faults. */
-    private record Instance(Ensemble<?, ?> ensemble, Map<String, String> setting, OptionalInt mostDown, boolean byGoal) {
+    /** What a run must reach, and the steps that all runs for it share. */
+    private enum Goal {
+        /** {@link AlgorithmProvider#done}, after the last stop, if {@link AlgorithmProvider#mostDown} promises it. */
+        DONE(100_000),
+        /** The {@link LeadsTo} properties of the models. */
+        PROPERTIES(10_000),
+        /** With that promise and no node down, one that is {@link AlgorithmProvider#recovering} takes part again. */
+        REJOINING(60_000);
+
+        private final long steps;
+
+        Goal(long steps) {
+            this.steps = steps;
+        }
     }
 
-    private record Stuck(Simulation<?, ?> run, String story) {
+    /** Nodes with one setting, and how many of them may stop; empty if nothing is promised under faults. */
+    private record Instance(Ensemble<?, ?> ensemble, Map<String, String> setting, OptionalInt mostDown) {
     }
 
     private final AlgorithmProvider<?, ?> algorithm;
     private final LeadsTo properties;
-    /** A run without progress of each policy that has one. */
-    private final Map<String, Stuck> stuck = new LinkedHashMap<>();
-    /** The policies without progress in the present instance. Another setting may need another policy. */
-    private final Set<String> stuckHere = new HashSet<>();
+    private final Path failures;
+    /** The report of a run without progress, for each policy that has one. */
+    private final Map<String, String> stuck = new LinkedHashMap<>();
+    private final Set<String> reached = new LinkedHashSet<>();
     private int runs;
+    private long spent;
     private int mostDown;
 
-    ProgressCheck(AlgorithmProvider<?, ?> algorithm, LeadsTo properties) {
+    /** Takes, among others, the folder for the trace of a run without progress. */
+    ProgressCheck(AlgorithmProvider<?, ?> algorithm, LeadsTo properties, Path failures) {
+        this.failures = failures;
         this.algorithm = algorithm;
         this.properties = properties;
     }
 
-    /** Takes, among others, the folder for the trace of a run without progress. */
-    void run(long seed, boolean thorough, Path failures, Findings findings) {
+    void run(long seed, boolean thorough, Findings findings) {
         Set<String> excused = algorithm.livelocking().orElse(Set.of());
         if (!algorithm.policies().containsAll(excused)) {
             findings.add(new Finding(WHAT, "FAILED: livelocking() names an unknown policy", Grade.WRONG));
@@ -84,55 +99,42 @@ final class ProgressCheck {
         List<String> policies = algorithm.policies().stream().filter(policy -> !excused.contains(policy)).toList();
         int mayBeStuck = algorithm.livelocking().isPresent() ? 0 : policies.size() - 1;
         List<Instance> instances = instances();
-        boolean fails = false;
-        for (Instance instance : instances) {
-            stuckHere.clear();
-            long all = (instance.byGoal() ? SIMULATED_STEPS : VALIDATED_STEPS) * (thorough ? THOROUGH : 1);
-            for (String policy : policies) {
-                if (!fails && stuckHere.size() <= mayBeStuck) {
-                    sample(instance, policy, seed, all / instances.size() / policies.size());
+        for (Goal goal : Goal.values()) {
+            List<Instance> fitting = instances.stream().filter(instance -> fits(goal, instance)).toList();
+            for (Instance instance : fitting) {
+                // The policies without progress here. Another setting may need another policy.
+                int failing = 0;
+                long steps = goal.steps * (thorough ? THOROUGH : 1) / fitting.size() / Math.max(1, policies.size());
+                for (String policy : policies) {
+                    if (!sample(goal, instance, policy, seed, steps) && ++failing > mayBeStuck) {
+                        stuck.values().forEach(findings::explain);
+                        findings.add(new Finding(WHAT, "FAILED: none after the faults have ended", Grade.WRONG));
+                        return;
+                    }
                 }
             }
-            fails |= !stuckHere.isEmpty() && stuckHere.size() > mayBeStuck;
         }
-        report(fails, failures, findings);
-        if (fails) {
-            findings.add(new Finding(WHAT, "FAILED: none after the faults have ended", Grade.WRONG));
-        } else {
-            passed(instances, policies.stream().filter(policy -> !stuck.containsKey(policy)).toList(), findings);
-        }
-    }
-
-    private void report(boolean fails, Path failures, Findings findings) {
-        properties.unevaluated().forEach(name -> findings.explainLast("note: " + algorithm.name() + ": " + name
-                + " is not checked, because it cannot be evaluated in a simulated run"));
-        stuck.forEach((policy, first) -> {
-            ByteArrayOutputStream trace = new ByteArrayOutputStream();
-            first.run().note("failure", "No progress: " + first.story()).record(trace);
-            Path file = failures.resolve(algorithm.name() + "-" + policy + "-no-progress.ndjson");
-            Findings.write(file, trace.toByteArray());
-            String line = algorithm.name() + ": no progress: " + first.story() + "; see synod step " + Words.shell(file);
-            if (fails) {
-                findings.explain(line);
-            } else {
-                findings.omit(Omission.STUCK_POLICIES);
-                findings.explainLast("note: " + line + ". If that is by design, name the policy in livelocking()");
-            }
+        stuck.values().forEach(line -> {
+            findings.omit(Omission.STUCK_POLICIES);
+            findings.explainLast("note: " + line + ". If that is by design, name the policy in livelocking()");
         });
+        passed(instances, policies.stream().filter(policy -> !stuck.containsKey(policy)).toList(), findings);
     }
 
     private void passed(List<Instance> instances, List<String> policies, Findings findings) {
-        List<String> goals = new ArrayList<>(properties.served());
-        if (runs > 0 && instances.stream().anyMatch(Instance::byGoal)) {
-            goals.add(0, "done()");
-        }
-        if (goals.isEmpty()) {
-            findings.omit(Omission.UNSTATED_PROGRESS, "no goal is promised, and no P ~> Q was pending in a run");
+        reached.addAll(properties.served());
+        String unchecked = String.join(", ", properties.unchecked());
+        String rest = unchecked.isEmpty() ? "" : "; not checked: " + unchecked;
+        if (reached.isEmpty()) {
+            findings.omit(Omission.UNSTATED_PROGRESS, "no goal is promised, and no P ~> Q was pending in a run" + rest);
             return;
+        } else if (!rest.isEmpty()) {
+            findings.omit(Omission.UNCHECKED_PROPERTIES);
         }
+        String under = policies.isEmpty() ? "a policy for each setting" : String.join(", ", policies);
         String down = mostDown == 0 ? "" : ", with up to " + Words.of(mostDown, "node") + " down";
-        findings.add(new Finding(WHAT, "ok: " + String.join(", ", goals) + " in " + Words.of(runs, "run") + " under "
-                + (policies.isEmpty() ? "a policy for each setting" : String.join(", ", policies)) + down, Grade.GOOD));
+        findings.add(new Finding(WHAT, (rest.isEmpty() ? "ok: " : "ok in part: ") + String.join(", ", reached) + " in "
+                + Words.of(runs, "run") + " under " + under + down + rest, Grade.GOOD));
         boolean promised = instances.stream().anyMatch(instance -> instance.mostDown().isPresent());
         if (!promised && (!algorithm.network().isReliable() || instances.get(0).ensemble().crashes())) {
             findings.omit(Omission.UNDECLARED_PROGRESS);
@@ -141,7 +143,6 @@ final class ProgressCheck {
 
     private List<Instance> instances() {
         List<Instance> instances = new ArrayList<>();
-        boolean hasGoal = hasGoal(algorithm);
         for (int nodes : SIZES) {
             List<Map<String, String>> settings = Sizes.ensemble(algorithm, nodes, Map.of()).isEmpty() ? List.of()
                     : Stream.concat(Stream.of(Map.<String, String>of()), algorithm.settings(algorithm.nodes(nodes)).stream()).toList();
@@ -149,53 +150,67 @@ final class ProgressCheck {
                 Sizes.ensemble(algorithm, nodes, setting).ifPresent(ensemble -> {
                     OptionalInt tolerated = ensemble.network().inRounds() ? OptionalInt.empty()
                             : algorithm.mostDown(ensemble.nodes(), ensemble.options());
-                    instances.add(new Instance(ensemble, setting, tolerated, hasGoal && tolerated.isPresent()));
+                    instances.add(new Instance(ensemble, setting, tolerated));
                 });
             }
         }
         // Without any promise only the defaults are run, since a setting may leave the conditions of a property.
         boolean promised = instances.stream().anyMatch(instance -> instance.mostDown().isPresent());
         instances.removeIf(instance -> promised ? instance.mostDown().isEmpty() : !instance.setting().isEmpty());
-        instances.removeIf(instance -> !instance.byGoal()
-                && (instance.ensemble().nodes().size() > MOST_VALIDATED_NODES || properties.isEmpty()));
         return instances;
     }
 
-    /** Returns whether {@code done} reads the states. Unlike reflection, this sees through providers that delegate. */
-    private static <S extends Record> boolean hasGoal(AlgorithmProvider<S, ?> algorithm) {
-        try {
-            algorithm.done(new AbstractList<>() {
-                @Override
-                public S get(int index) {
-                    throw new UnsupportedOperationException();
-                }
-
-                @Override
-                public int size() {
-                    throw new UnsupportedOperationException();
-                }
-            });
-            return false;
-        } catch (UnsupportedOperationException e) {
-            return true;
-        }
+    private boolean fits(Goal goal, Instance instance) {
+        int nodes = instance.ensemble().nodes().size();
+        return switch (goal) {
+            case DONE -> instance.mostDown().isPresent() && hasGoal(instance.ensemble());
+            case PROPERTIES -> nodes <= MOST_VALIDATED_NODES && !properties.isEmpty();
+            case REJOINING -> instance.mostDown().isPresent() && algorithm.forgetting().isPresent()
+                    && nodes == SIZES.get(0) && instance.setting().isEmpty();
+        };
     }
 
-    /** Runs each seed without stops, and again with stops within the steps that it took, until the steps are spent. */
-    private void sample(Instance instance, String policy, long seed, long steps) {
+    /** Returns whether {@code done} looks at the states. A service may override it too, to delegate or return false. */
+    private static <S extends Record> boolean hasGoal(Ensemble<S, ?> ensemble) {
+        AtomicBoolean looked = new AtomicBoolean();
+        ensemble.algorithm().done(new AbstractCollection<>() {
+            @Override
+            public Iterator<S> iterator() {
+                looked.set(true);
+                return ensemble.machines().stream().map(Machine::initial).iterator();
+            }
+
+            @Override
+            public int size() {
+                return ensemble.machines().size();
+            }
+        });
+        return looked.get();
+    }
+
+    /**
+     * Runs each seed without stops, and again with stops within the steps that it took, until the steps are spent.
+     * Returns whether all runs made progress.
+     */
+    private boolean sample(Goal goal, Instance instance, String policy, long seed, long steps) {
         int nodes = instance.ensemble().nodes().size();
-        for (long spent = 0, i = 0; spent < steps && !stuckHere.contains(policy); i++) {
+        long limit = spent + steps;
+        for (boolean first = true; spent < limit && !(goal == Goal.PROPERTIES && properties.isEmpty()); first = false) {
             FaultPlan faults = instance.mostDown().isEmpty() ? DELAYS : FAULTS.get(runs / 2 % FAULTS.size());
             Schedule schedule = new Schedule(nodes, faults.possible(instance.ensemble()), policy, seed + runs,
-                    STEPS * nodes * nodes, instance.setting());
-            long faultsEnd = instance.byGoal() ? FAULTS_END : new Chance(schedule.seed()).between(1, VALIDATED_FAULTS_END);
-            long length = attempt(instance, new ProgressRun(schedule, faultsEnd, Map.of()));
-            spent += length + RUN_COST;
-            if (instance.mostDown().orElse(0) > 0 && !stuckHere.contains(policy)) {
-                Map<NodeId, Long> stops = stops(instance, i == 0, length, schedule.seed());
-                spent += attempt(instance, new ProgressRun(schedule, faultsEnd, stops));
+                    goal == Goal.REJOINING ? goal.steps : STEPS * nodes * nodes, instance.setting());
+            long end = goal == Goal.PROPERTIES ? new Chance(seed + runs).between(1, VALIDATED_FAULTS_END) : FAULTS_END;
+            long before = spent;
+            if (!succeeds(goal, new ProgressRun(schedule, end, Map.of()))) {
+                return false;
             }
+            Map<NodeId, Long> stops = stops(instance, first, spent - before, schedule.seed());
+            if (goal != Goal.REJOINING && !stops.isEmpty() && !succeeds(goal, new ProgressRun(schedule, end, stops))) {
+                return false;
+            }
+            spent += RUN_COST;
         }
+        return true;
     }
 
     /** Draws the nodes that stop. The first time they are the first ones, among which the first leader usually is. */
@@ -211,25 +226,58 @@ final class ProgressCheck {
         return stops;
     }
 
-    private long attempt(Instance instance, ProgressRun run) {
-        Simulation<?, ?> simulation = instance.byGoal() ? run.of(algorithm).untilDone() : run.of(algorithm);
-        Outcome outcome = instance.byGoal() ? reach(simulation) : properties.check(algorithm, run);
+    private boolean succeeds(Goal goal, ProgressRun run) {
+        Simulation<?, ?> simulation = run.of(algorithm);
+        Outcome outcome = switch (goal) {
+            case DONE -> reach(simulation.untilDone());
+            case PROPERTIES -> properties.check(algorithm, run);
+            case REJOINING -> rejoin(simulation);
+        };
+        SimulationResult<?> result = outcome.result();
         runs++;
-        mostDown = Math.max(mostDown, run.stops().size());
-        outcome.missing().ifPresent(missing -> {
-            StringBuilder story = new StringBuilder(missing + " after " + outcome.steps() + " steps of the run with ")
-                    .append(run.schedule().arguments()).append(", though the faults end at tick ").append(run.faultsEnd());
-            run.stops().forEach((node, step) -> story.append("; ").append(node).append(" stops after step ").append(step));
-            simulation.steps(Math.max(outcome.steps(), run.schedule().steps()));
-            stuckHere.add(run.schedule().policy());
-            stuck.put(run.schedule().policy(), new Stuck(simulation, story.toString()));
-        });
-        return outcome.steps();
+        spent += result.events();
+        // A node that has lost its storage may need all others to rejoin, and is one more that is down until then.
+        boolean forgot = algorithm.forgetting().map(result.actions()::get).orElse(0L) > 0;
+        if (outcome.missing().isEmpty()) {
+            mostDown = Math.max(mostDown, result.stopped().size());
+            return true;
+        } else if (forgot && !result.stopped().isEmpty()) {
+            return true;
+        }
+        String stops = result.stopped().stream().map(node -> "; " + node + " stops after step " + run.stops().get(node))
+                .collect(Collectors.joining());
+        String story = outcome.missing().get() + " after " + result.events() + " steps of the run with "
+                + run.schedule().arguments() + ", though the faults end at tick " + run.faultsEnd() + stops;
+        String policy = run.schedule().policy();
+        ByteArrayOutputStream trace = new ByteArrayOutputStream();
+        simulation.steps(Math.max(result.events(), run.schedule().steps()))
+                .note("failure", "No progress: " + story).record(trace);
+        Path file = failures.resolve(algorithm.name() + "-" + policy + "-no-progress.ndjson");
+        Findings.write(file, trace.toByteArray());
+        stuck.put(policy, algorithm.name() + ": no progress: " + story + "; see synod step " + Words.shell(file));
+        return false;
     }
 
-    private static Outcome reach(Simulation<?, ?> simulation) {
+    private Outcome reach(Simulation<?, ?> simulation) {
         SimulationResult<?> result = simulation.run();
+        reached.add("done()");
         boolean done = result.ending() == SimulationResult.Ending.DONE;
-        return new Outcome(result.events(), done ? Optional.empty() : Optional.of("done() is false"));
+        return new Outcome(result, done ? Optional.empty() : Optional.of("done() is false"));
+    }
+
+    /** Only a policy loses a node's storage, and rarely. So the run is long, and half of it is the time to rejoin. */
+    private <S extends Record> Outcome rejoin(Simulation<S, ?> simulation) {
+        AlgorithmProvider<S, ?> provider = simulation.ensemble().algorithm();
+        Map<NodeId, Long> since = new TreeMap<>();
+        SimulationResult<S> result = simulation.run(event -> {
+            if (provider.recovering(event.after())) {
+                since.putIfAbsent(event.node(), event.n());
+            } else if (since.remove(event.node()) != null) {
+                reached.add("rejoining");
+            }
+        });
+        long latest = result.ending() == SimulationResult.Ending.STEPS ? result.events() / 2 : result.events();
+        return new Outcome(result, since.keySet().stream().filter(node -> since.get(node) <= latest).findFirst()
+                .map(node -> node + " has been recovering since step " + since.get(node) + ", and still is"));
     }
 }

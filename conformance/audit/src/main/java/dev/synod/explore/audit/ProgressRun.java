@@ -3,6 +3,7 @@ package dev.synod.explore.audit;
 import dev.synod.explore.Schedule;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.simulation.Simulation;
+import dev.synod.runtime.simulation.SimulationResult;
 import dev.synod.runtime.values.NodeId;
 import java.util.Map;
 import java.util.Optional;
@@ -11,8 +12,8 @@ import org.jspecify.annotations.NullMarked;
 /** A run, with the time at which its faults end and the step after which each of some nodes stops for good. */
 @NullMarked
 record ProgressRun(Schedule schedule, long faultsEnd, Map<NodeId, Long> stops) {
-    /** How many steps a run has taken, and what it has failed to reach. */
-    record Outcome(long steps, Optional<String> missing) {
+    /** How a run has ended, and what it has failed to reach. */
+    record Outcome(SimulationResult<?> result, Optional<String> missing) {
     }
 
     Simulation<?, ?> of(AlgorithmProvider<?, ?> algorithm) {

@@ -146,8 +146,7 @@ class AuditExtentTest {
 
         assertThat(report.standing()).isEqualTo(Standing.UNDECIDED);
         assertThat(verdicts(report)).containsSubsequence("proof Tally_proof: ok: proved Types",
-                "proof Counts_proof: UNKNOWN: an obligation is open", "later proofs: not run: an earlier one is not complete",
-                "mutants: none");
+                "proof Counts_proof: UNKNOWN: an obligation is open", "later checks: not run: the audit stops at the first cause");
     }
 
     @Test

@@ -87,17 +87,17 @@ class AuditTest {
                 "other invariants: ok: 0 hold in 3 runs of 2, 3, 4 nodes",
                 "enabled steps: ok: the same along 0 recorded traces and 46 runs",
                 "adversarial schedules: ok: 602 runs of 2, 3, 4, 5, 6 nodes", "varied inputs: ok",
-                "progress: not run: no goal is promised, and no P ~> Q was pending in a run", "safety proof: none",
+                "progress: not run: no goal is promised, and no P ~> Q was pending in a run",
                 "guided search: ok: the same steps on walks from rare states",
                 "conjuncts of guards: 1 of 1 alone disabled a step",
                 "searches from deep states: 1 of 1 actions, each from a state of 3 nodes in which it is enabled; one node moves, as far"
                         + " as it can; 5 states",
                 "large numbers: 1 of 1 actions taken with all positive numbers raised by 1,075,536,060",
                 "mutants: none", "names and properties: ok: each property lists a failing model or a reason",
-                "explorer: ok: equal, not pinned", "what it covered: 3 nodes", "explored actions: 2 of 2");
+                "explorer: ok: equal, not pinned", "what it covered: 3 nodes", "explored actions: 2 of 2", "safety proof: none");
         assertThat(report.standing()).isEqualTo(Standing.GOOD);
         assertThat(Audit.table(report)).last().asString()
-                .endsWith("all checks that ran passed; not run: 2; absent: recorded traces, safety proof, mutants");
+                .endsWith("all checks that ran passed; not run: 2; absent: recorded traces, mutants, safety proof");
         assertThat(Audit.table(report)).filteredOn(line -> !line.startsWith("tally: ")).hasSizeGreaterThan(7)
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(73));
         assertThat(verdicts(audit(deep, false, null))).contains("explorer: none");
@@ -112,7 +112,7 @@ class AuditTest {
         Audit.Report report = audit.run("tally", new CheckListener() {});
 
         assertThat(verdicts(report)).containsExactly("model MCTally: ok: success", "machine: none", "recorded traces: none",
-                "safety proof: none", "names and properties: ok: each property lists a failing model or a reason");
+                "names and properties: ok: each property lists a failing model or a reason", "safety proof: none");
         assertThat(report.standing()).isEqualTo(Standing.GOOD);
         assertThat(audit(model("00:00:01", STATES + 1, ""), null).run("tally", new CheckListener() {}).standing())
                 .isEqualTo(Standing.WRONG);

@@ -63,7 +63,7 @@ class EnabledStepsTest {
         Findings findings = new Findings();
         try (Replayer replayer = Replayer.of(folders)) {
             LeadsTo properties = new LeadsTo(module, List.of(), ModelChecks.found(module.getParent(), findings), replayer);
-            new ProgressCheck(algorithm, properties).run(seed, thorough, failures, findings);
+            new ProgressCheck(algorithm, properties, failures).run(seed, thorough, findings);
         }
         return findings;
     }

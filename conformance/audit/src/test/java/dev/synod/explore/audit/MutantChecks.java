@@ -72,7 +72,7 @@ final class MutantChecks implements Closeable {
         LeadsTo properties = new LeadsTo(module, List.of(), ModelChecks.found(module.getParent(), new Findings()), replayer);
         checks.add(new Check("progress", subject -> {
             Findings findings = new Findings();
-            new ProgressCheck(subject.algorithm(), properties).run(1, false, Path.of("target/failures"), findings);
+            new ProgressCheck(subject.algorithm(), properties, Path.of("target/failures")).run(1, false, findings);
             return findings.explanations().isEmpty();
         }));
         original = subject(MutantLoader.load(algorithm, null));

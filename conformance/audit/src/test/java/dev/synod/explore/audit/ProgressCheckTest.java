@@ -2,10 +2,14 @@ package dev.synod.explore.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.algorithms.paxos.multipaxos.MultiPaxos.Replica;
+import dev.synod.algorithms.paxos.multipaxos.MultiPaxosProvider;
 import dev.synod.algorithms.paxos.synod.Synod.Message;
 import dev.synod.algorithms.paxos.synod.Synod.Priest;
 import dev.synod.algorithms.paxos.synod.Synod.Status;
 import dev.synod.algorithms.paxos.synod.SynodProvider;
+import dev.synod.replay.Replayer;
+import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.Machine;
@@ -15,12 +19,21 @@ import dev.synod.runtime.Turn;
 import dev.synod.runtime.Variant;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
+import dev.synod.runtime.simulation.SimulationResult;
 import dev.synod.runtime.system.Options;
+import dev.synod.tlc.SharedModules;
+import dev.synod.tlc.manifest.Expectation;
+import dev.synod.tlc.manifest.Model;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,6 +130,83 @@ class ProgressCheckTest {
         assertThat(findings.all()).extracting(Finding::grade).containsExactly(Grade.WRONG);
         assertThat(findings.explanations()).singleElement().asString()
                 .contains("--policy elected").containsPattern("stops after step [1-9]");
+        // A priest that is absent from the start is in no quorum, so that does not reveal the bug.
+        Simulation<Priest, Message> early = Simulation.of(new Loyal(Optional.empty())).policy("elected").steps(3_600);
+        early.ensemble().nodes().forEach(absent -> early.down(Set.of(absent)).untilDone()
+                .forEachSeed(5, result -> assertThat(result.ending()).isEqualTo(SimulationResult.Ending.DONE)));
+    }
+
+    @Test
+    void aServiceThatStallsAfterItsGoalViolatesItsProperties() {
+        MultiPaxosProvider withGoal = new MultiPaxosProvider() {
+            @Override
+            public boolean done(Collection<Replica> states) {
+                return states.stream().anyMatch(p -> p.applied() > 0);
+            }
+
+            @Override
+            public List<String> policies() {
+                return List.of("stable");
+            }
+        };
+
+        Findings findings = check(unless(withGoal, "Apply", p -> p.applied() >= 2));
+
+        assertThat(findings.explanations()).singleElement().asString().contains("LogsGrow for", "still waits");
+    }
+
+    @Test
+    void aNodeThatHasLostItsStorageMustRejoin() {
+        Findings findings = check(unless(new MultiPaxosProvider(), "BecomeLeader", Replica::recovering));
+
+        assertThat(findings.explanations()).singleElement().asString().contains("p3 has been recovering", "restless");
+    }
+
+    private static <M> AlgorithmProvider<Replica, M> unless(AlgorithmProvider<Replica, M> whole, String name,
+            Predicate<Replica> refuses) {
+        return Variant.performed(whole, name::equals, (machine, options, action, arguments) -> {
+            Replica p = (Replica) arguments.get(0);
+            return refuses.test(p) ? Step.disabled() : action.take(p, arguments.subList(1, arguments.size()).toArray());
+        });
+    }
+
+    /** In these runs nobody leaves the critical section, so only Served can hold. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Process # {} => Starves                  | FAILED: none after the faults have ended |
+            \\A p \\in Process : Asks(p) ~> <>In(p)     | FAILED: none after the faults have ended |
+            \\A p \\in Process : Asks(p) ~> <>[]In(p)   | FAILED: none after the faults have ended |
+            Served /\\ (Process = {} => Starves)       | ok: Live in                              | bursty
+            Served /\\ (WF_vars(Next) => Starves)      | ok in part: Live in                      | not checked: a part of Live
+            \\E p \\in Process : Asks(p) ~> In(p)       | not run                                  | not checked: Live
+            \\A p \\in Process : []Asks(p) ~> In(p)     | not run                                  | not checked: Live
+            """)
+    void aPropertyIsEvaluatedOrNamed(String property, String begins, @Nullable String ends) throws IOException {
+        Path bundled = Path.of("../../specs/mutex/ricart-agrawala/RicartAgrawala.tla");
+        Path own = Files.createDirectories(failures.resolve("specs/live"));
+        Path module = Files.writeString(own.resolve("Waiting.tla"), """
+                ---- MODULE Waiting ----
+                EXTENDS RicartAgrawala
+                Asks(p) == mode[p] = "requesting"
+                In(p) == mode[p] = "critical"
+                Starves == \\A p \\in Process : Asks(p) ~> In(p)
+                Served == \\A p \\in Process : Asks(p) ~> \\E q \\in Process : In(q)
+                Live == %s
+                ====
+                """.formatted(property));
+        Path configuration = Files.writeString(own.resolve("Waiting.cfg"), "SPECIFICATION Spec PROPERTY Live");
+        var models = new ModelChecks.Selection(List.of(Model.of(module, configuration, Expectation.success())), Optional.empty());
+        Findings findings = new Findings();
+
+        try (Replayer replayer = Replayer.of(new SpecFolders(List.of(Path.of("../../specs"))))) {
+            List<Path> library = SharedModules.library(bundled, List.of(bundled.getParent()));
+            new ProgressCheck(without(Algorithms.named("ricart-agrawala"), "Exit"), new LeadsTo(module, library, models, replayer),
+                    failures).run(1, false, findings);
+        }
+
+        assertThat(findings.all()).singleElement().extracting(Finding::verdict).asString().startsWith(begins)
+                .endsWith(ends == null ? "" : ends);
+        assertThat(findings.totals().omissions().isEmpty()).isEqualTo(ends == null || !ends.startsWith("not checked"));
     }
 
     @Test

@@ -108,10 +108,9 @@ public class MultiPaxosProvider implements AlgorithmProvider<Replica, Message> {
         return List.of("restless", "stable");
     }
 
-    /** Returns the policy under which a node loses its storage, and cannot rejoin while another is down. */
     @Override
     public Optional<Set<String>> livelocking() {
-        return Optional.of(Set.of("restless"));
+        return Optional.of(Set.of());
     }
 
     @Override
