@@ -231,9 +231,6 @@ final class ProveCommand implements Callable<Integer> {
         ProofResults.Attempt attempt = new ProofResults(WorkFiles.defaultFolder(specs.named())).begin(module, library);
         ProofChecker checker = (kernelOnly ? new ProofChecker().kernelOnly() : new ProofChecker()).within(timeLimit())
                 .remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs"));
-        if (export != null && !ProofChecker.isFor(module, library)) {
-            out.println("  " + prover.export(module, library, export) + " SMT-LIB scripts written to " + export);
-        }
         List<String> reasons = new ArrayList<>();
         ExclusionSearch exclusions = new ExclusionSearch(module, library, invariant, without, timeLimit());
         ModuleResult result = new ModuleProver(export == null ? checker : checker.exporting(export), prover).prove(module, library,
@@ -243,6 +240,10 @@ final class ProveCommand implements Callable<Integer> {
                 });
         ProofVerdict verdict = result.theorems().isPresent() ? byTheorems(result, exclusions, out)
                 : byObligations(result.inductions().get(0), module, out);
+        if (export != null && result.theorems().isEmpty()) {
+            out.println("  " + prover.export(module, library, export) + " SMT-LIB scripts written to " + export);
+            out.flush();
+        }
         // With these options an induction proves something else than the module states.
         if (result.inductions().isEmpty()
                 || without.isEmpty() && bounds.isEmpty() && (invariant.equals("Invariant") || verdict == ProofVerdict.PROVED)) {
