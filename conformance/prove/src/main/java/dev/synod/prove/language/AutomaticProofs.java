@@ -3,11 +3,13 @@ package dev.synod.prove.language;
 import dev.synod.prove.Obligations;
 import dev.synod.prove.Prover;
 import dev.synod.prove.encoding.sorted.FlatModule;
+import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.language.CheckedLeaf.Standing;
 import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.GivenLemmas;
 import dev.synod.prove.obligations.TemporalTheorems;
 import dev.synod.prove.obligations.Walk;
+import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
 import dev.synod.spec.Unit;
@@ -46,7 +48,8 @@ final class AutomaticProofs {
     private final List<Path> folders;
     private final Map<Position, Step> statements = new LinkedHashMap<>();
     private final Map<Position, Integer> depths = new HashMap<>();
-    private final Map<Integer, Stage> stages = new TreeMap<>();
+    /** The attempts at each stage. Each leaves out the theorems whose properties have failed in the one before. */
+    private final Map<Integer, List<Stage>> stages = new TreeMap<>();
 
     /**
      * The result for one theorem.
@@ -61,8 +64,9 @@ final class AutomaticProofs {
         }
     }
 
-    /** A stage that has run, with the result of its induction and that of all its theorems. */
-    private record Stage(AutomaticStage selection, InductionResult induction, InductionResult whole) {
+    /** An attempt at a stage, with the result of its induction and that of all its theorems. */
+    private record Stage(AutomaticStage selection, List<Step> members, InductionResult induction,
+            InductionResult whole) {
     }
 
     /** Takes the hints and the automatic theorems from a module none of whose leaves has been started. */
@@ -85,7 +89,7 @@ final class AutomaticProofs {
 
     /** Returns the results of the stages that have run. */
     List<InductionResult> results() {
-        return stages.values().stream().map(Stage::whole).toList();
+        return stages.values().stream().flatMap(List::stream).map(Stage::whole).toList();
     }
 
     /** Returns the result for the theorem with a statement; empty if it is not automatic. */
@@ -94,7 +98,8 @@ final class AutomaticProofs {
         if (theorem == null || !isAutomatic(theorem)) {
             return Optional.empty();
         }
-        Stage stage = run(stage(theorem));
+        Stage stage = run(stage(theorem)).stream().filter(attempt -> attempt.members().contains(theorem))
+                .reduce((earlier, later) -> later).orElseThrow();
         List<Judgement> own = TemporalTheorems.includes(theorem) ? judgements(stage, theorem)
                 : stage.induction().obligations();
         return Optional.of(new Outcome(own.stream().filter(each -> !each.isProved()).toList(),
@@ -208,19 +213,44 @@ final class AutomaticProofs {
                 && (TemporalTheorems.includes(step) ? stage(step) == number : stage(step) <= number);
     }
 
-    private Stage run(int number) {
-        Stage stage = stages.get(number);
-        if (stage == null) {
+    private List<Stage> run(int number) {
+        if (!stages.containsKey(number)) {
             List<Step> members = spec.statements().stream().filter(step -> isMember(step, number)).toList();
-            List<Step> available = cited(members.stream())
-                    .filter(step -> !members.contains(step) && depth(GivenLemmas.position(step)) <= number).toList();
-            stage = prove(new AutomaticStage(module, members, available));
-            stages.put(number, stage);
+            stages.put(number, attempts(number, members));
         }
-        return stage;
+        return stages.get(number);
     }
 
-    private Stage prove(AutomaticStage selection) {
+    private List<Stage> attempts(int number, List<Step> members) {
+        Stage first = prove(number, members);
+        List<Step> rest = members.stream()
+                .filter(step -> !ProofMethod.isOwn(spec, step) || !statesAFailedProperty(first, step)).toList();
+        if (rest.size() == members.size() || rest.stream().noneMatch(this::isAutomatic)) {
+            return List.of(first);
+        }
+        Stage failed = new Stage(first.selection(), members, first.induction(), first.induction());
+        return Stream.concat(Stream.of(failed), attempts(number, rest).stream()).toList();
+    }
+
+    /**
+     * Returns whether only properties fail in an induction, and a theorem states one of them. A wrong answer only loses
+     * a proof: the theorem keeps its failure, and the others are proved anew.
+     */
+    private boolean statesAFailedProperty(Stage stage, Step theorem) {
+        List<Judgement> failures = stage.induction().obligations().stream().filter(each -> !each.isProved()).toList();
+        if (failures.isEmpty() || !failures.stream().allMatch(Judgement::property)) {
+            return false;
+        }
+        FlatModule own = new FlatModule(spec.withStatements(List.of(theorem)), module.syntax());
+        return SafetyClaim.ofInduction(own.resolved()).stream().flatMap(claim -> claim.properties().stream())
+                .map(property -> ProofModule.name(own.formula(property)))
+                .anyMatch(name -> failures.stream().anyMatch(failure -> failure.goal().equals(name)));
+    }
+
+    private Stage prove(int number, List<Step> members) {
+        List<Step> available = cited(members.stream())
+                .filter(step -> !members.contains(step) && depth(GivenLemmas.position(step)) <= number).toList();
+        AutomaticStage selection = new AutomaticStage(module, members, available);
         List<InductionResult> induction = new ArrayList<>();
         InductionResult whole;
         try {
@@ -231,6 +261,6 @@ final class AutomaticProofs {
             whole = InductionResult.of(spec.name(),
                     List.of(Judgement.unknown("the automatic proof", String.valueOf(e.getMessage()))));
         }
-        return new Stage(selection, induction.isEmpty() ? whole : induction.get(induction.size() - 1), whole);
+        return new Stage(selection, members, induction.isEmpty() ? whole : induction.get(induction.size() - 1), whole);
     }
 }

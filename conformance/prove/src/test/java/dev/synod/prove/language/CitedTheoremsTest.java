@@ -117,6 +117,24 @@ class CitedTheoremsTest {
     }
 
     @Test
+    void aFalsePropertyCostsOnlyTheTheoremsThatNeedIt() throws IOException {
+        ModuleResult result = prove(SUMS + """
+                Invariant == Counted /\\ y \\in Nat
+                Small == x < 3
+                LEMMA Begins == Init => Counted BY DEF Init, Counted
+                THEOREM False == Spec => []Small
+                THEOREM True == Spec => [](y >= 0)
+                THEOREM AlsoFalse == Spec => [](y < 2)
+                THEOREM Moves == Fair => (x = 0 ~> x = 1)
+                THEOREM Needs == Spec => [](x < 4) BY False""");
+
+        assertThat(result.theorems().orElseThrow().theorems()).as(report(result))
+                .filteredOn(each -> each.isProved() && each.upTo().isEmpty()).extracting(CheckedTheorem::name)
+                .containsExactly("Begins", "True", "Moves");
+        assertThat(result.verdict()).isEqualTo(ProofVerdict.REFUTED);
+    }
+
+    @Test
     void aTheoremUnderMoreFairnessIsNotUsedAndTheOthersStand() throws IOException {
         ModuleResult result = prove(SUMS + """
                 Invariant == Counted /\\ y \\in Nat
