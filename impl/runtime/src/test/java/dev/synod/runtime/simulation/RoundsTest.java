@@ -34,6 +34,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Synchronous rounds: who waits for whom, what arrives, who crashes and who lies. */
@@ -178,6 +179,29 @@ class RoundsTest {
             }
         }
         assertThat(orders).as("orders within a round").hasSize(6);
+    }
+
+    /** Wrong code may assume that a broadcast reaches all or none, or that all who hear it hear the same. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            delay=1..30 | false | false
+            crash=0.05  | true  | false
+            traitors=1  | true  | true
+            """)
+    void aFaultRevealsWhatAMilderOneHides(String faults, boolean reachesOnlySome, boolean saysTwoThings) {
+        boolean partial = false;
+        boolean differing = false;
+        for (long seed = 0; seed < 100; seed++) {
+            List<StepEvent<Teller.Progress>> heard = events(new Provider(NetworkKind.ROUNDS, 1, 1), faults, seed).stream()
+                    .filter(event -> event.action().equals("Tell") && !event.node().equals(N1)).toList();
+            for (List<StepEvent<Teller.Progress>> round : heard.stream().collect(Collectors.groupingBy(StepEvent::before)).values()) {
+                List<Teller.Said> fromFirst = round.stream().filter(event -> map(event).containsKey(N1))
+                        .map(event -> map(event).get(N1)).toList();
+                partial |= !fromFirst.isEmpty() && fromFirst.size() < round.size();
+                differing |= Set.copyOf(fromFirst).size() > 1;
+            }
+        }
+        assertThat(List.of(partial, differing)).containsExactly(reachesOnlySome, saysTwoThings);
     }
 
     @Test
