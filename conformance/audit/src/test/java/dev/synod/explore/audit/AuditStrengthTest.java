@@ -34,6 +34,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -61,17 +62,18 @@ class AuditStrengthTest {
     private static final long SEED = Long.getLong("synod.sample", 20_270_102);
     private static final long MODULES_SEED = Long.getLong("synod.sample", 20_270_103);
     private static final long POLICIES_SEED = Long.getLong("synod.sample", 20_270_104);
+    private static final boolean IS_DRAWN = System.getProperty("synod.sample") != null;
     private static final Path LIST = Path.of("src/test/resources/audit-sample.tsv");
     private static final int SAMPLE = 20;
     private static final List<String> PAXOS = List.of("synod", "paxos", "multi-paxos");
-    private static final String PLACES = System.getProperty("synod.places", "[12]|6[1-9]|7[0-7]");
+    private static final String PLACES = System.getProperty("synod.places", "[2468]|6[12]|7[789]|80");
     private static final int OTHERS = 6;
     private static final int OF_EACH_OTHER = 5;
     /** A policy that makes more calls and iterations in one check does not terminate. */
     private static final long MOST_TICKS = 500_000_000;
     /**
      * The verdicts that would also be given if the code had the module's mistake. A changed count is not among them. An
-     * evaluation error in a model other than the main one is, but it is counted apart.
+     * evaluation error in a model other than the main one is, but the list has the next mutant instead.
      */
     private static final Pattern REFUTED =
             Pattern.compile(".*(: violates |assumption|evaluation error|an obligation is false).*");
@@ -107,6 +109,10 @@ class AuditStrengthTest {
         return all.sorted(Comparator.comparingInt(each -> new Chance(seed).split(key.apply(each)).below(Integer.MAX_VALUE)));
     }
 
+    private static Stream<String[]> listed() throws IOException {
+        return Files.readAllLines(LIST).stream().skip(1).map(line -> line.split("\t")).filter(row -> row[0].matches(PLACES));
+    }
+
     private static boolean isAsked(String name) {
         return name.matches(System.getProperty("synod.algorithms", ".*"));
     }
@@ -118,7 +124,7 @@ class AuditStrengthTest {
     }
 
     /** The policy "eager" promises no progress. */
-    static Stream<Arguments> ofPolicies() {
+    static Stream<Arguments> ofPolicies() throws IOException {
         Stream<Map.Entry<String, BytecodeMutant>> all = Stream.of("synod.Answering", "synod.Backoff", "synod.Elected",
                 "paxos.Answering", "paxos.Backoff", "paxos.Elected", "multipaxos.StableLeader").flatMap(type -> {
                     String className = MutantLoader.ALGORITHMS + "paxos." + type;
@@ -126,23 +132,22 @@ class AuditStrengthTest {
                     return BytecodeMutant.of(Map.of(className, MutantLoader.FILES.find(className).orElseThrow()),
                             other -> Optional.empty(), BytecodeMutant.DEFAULTS).stream().map(each -> Map.entry(name, each));
                 });
-        List<Map.Entry<String, BytecodeMutant>> ranked = drawn(POLICIES_SEED, all, each -> each.getKey() + each.getValue().name()).toList();
-        return IntStream.range(0, SAMPLE).filter(i -> Integer.toString(2 * OTHERS * OF_EACH_OTHER + i + 1).matches(PLACES))
-                .mapToObj(ranked::get)
+        Set<String> listed = listed().map(row -> row[1] + row[2]).collect(Collectors.toSet());
+        Function<Map.Entry<String, BytecodeMutant>, String> key = each -> each.getKey() + each.getValue().name();
+        return (IS_DRAWN ? drawn(POLICIES_SEED, all, key).limit(SAMPLE) : all.filter(each -> listed.contains(key.apply(each))))
                 .filter(each -> isAsked(each.getKey()))
                 .map(each -> Arguments.of(each.getKey(), Named.of(each.getValue().name(), each.getValue())));
     }
 
     /** Returns algorithms, each with the key of a mutant. The Paxos family and the others take turns. */
     static Stream<Arguments> ofModules() throws IOException {
-        if (System.getProperty("synod.sample") == null) {
-            return Files.readAllLines(LIST).stream().skip(1).limit(2 * OTHERS * OF_EACH_OTHER).map(line -> line.split("\t"))
-                    .filter(row -> row[0].matches(PLACES) && isAsked(row[1])).map(row -> Arguments.of(row[1], row[2]));
+        if (!IS_DRAWN) {
+            return listed().filter(row -> Integer.parseInt(row[0]) <= 2 * OTHERS * OF_EACH_OTHER && isAsked(row[1]))
+                    .map(row -> Arguments.of(row[1], row[2]));
         }
         List<String> others = drawn(MODULES_SEED, Algorithms.all().stream().map(AlgorithmProvider::name), name -> name)
                 .filter(name -> !PAXOS.contains(name)).limit(OTHERS).toList();
         return IntStream.range(0, 2 * OTHERS * OF_EACH_OTHER)
-                .filter(place -> Integer.toString(place + 1).matches(PLACES))
                 .mapToObj(place -> {
                     List<String> group = place % 2 == 0 ? PAXOS : others;
                     String name = group.get(place / 2 % group.size());
