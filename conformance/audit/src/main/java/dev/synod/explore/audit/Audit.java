@@ -19,7 +19,6 @@ import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.CheckedModels;
-import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.manifest.ManifestReader;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
@@ -254,7 +253,7 @@ public class Audit {
         Path folder = folders().find(algorithm.spec()).map(Path::getParent)
                 .orElseThrow(() -> new UnusableInputException(specs.toString(), "no specification " + algorithm.spec(),
                         "the directory of specifications", "name it (--specs DIR)"));
-        ModelStages models = new ModelStages(folder, settings, some -> check(some, listener), findings);
+        ModelStages models = new ModelStages(folder, settings, some -> check(some, listener, findings), findings);
         Path module = folders().module(algorithm.spec());
         List<Path> proofs = CitedProofs.of(folder, Optional.of(module), settings.library(), false);
         findings.check("main model", models::main);
@@ -363,7 +362,7 @@ public class Audit {
         Path folder = folders().folder(name)
                 .orElseThrow(() -> new UnusableInputException(specs.toString(), "no directory " + name + " with modules",
                         "the directory of specifications", "name it (--specs DIR)"));
-        ModelStages models = new ModelStages(folder, settings, some -> check(some, listener), findings);
+        ModelStages models = new ModelStages(folder, settings, some -> check(some, listener, findings), findings);
         findings.check("main model", models::main);
         findings.add(Finding.none("machine"));
         Duration before = Costs.threadTime();
@@ -430,13 +429,15 @@ public class Audit {
         return new SpecFolders(List.of(specs)).withLibrary(settings.library());
     }
 
-    private CheckedModels check(List<Model> models, CheckListener listener) throws InterruptedException {
+    private CheckedModels check(List<Model> models, CheckListener listener, Findings findings) throws InterruptedException {
         boolean needsOneCore = models.size() == 1 && models.get(0).workers().equals(Optional.of(Workers.of(1)));
         Lock lock = needsOneCore ? machine.readLock() : machine.writeLock();
         lock.lock();
         try {
-            Checker checker = new Checker(settings, listener);
-            return (shared == null ? checker : checker.in(shared.machines)).run(models);
+            GrowthWatch watch = new GrowthWatch(settings, listener);
+            CheckedModels checked = (shared == null ? watch.checker() : watch.checker().in(shared.machines)).run(models);
+            watch.report(findings);
+            return checked;
         } finally {
             lock.unlock();
         }

@@ -277,7 +277,7 @@ final class ProgressCheck {
             }
         });
         long latest = result.ending() == SimulationResult.Ending.STEPS ? result.events() / 2 : result.events();
-        return new Outcome(result, since.keySet().stream().filter(node -> since.get(node) <= latest).findFirst()
-                .map(node -> node + " has been recovering since step " + since.get(node) + ", and still is"));
+        return new Outcome(result, since.entrySet().stream().filter(node -> node.getValue() <= latest).findFirst()
+                .map(node -> node.getKey() + " has been recovering since step " + node.getValue() + ", and still is"));
     }
 }

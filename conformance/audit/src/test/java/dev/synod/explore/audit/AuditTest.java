@@ -103,6 +103,19 @@ class AuditTest {
         assertThat(verdicts(audit(deep, false, null))).contains("explorer: none");
     }
 
+    @Tag("sweep")
+    @Test
+    void aModelThatAMistakeMakesInfiniteIsStopped() throws IOException, InterruptedException {
+        Audit audit = audit(model("00:00:01", STATES, ""), null);
+        Path module = folder.resolve("specs/tally/Tally.tla");
+        Files.writeString(module, Files.readString(module).replace("count[p] < Most", "count[p] >= 0"));
+
+        Audit.Report report = audit.run("tally", CheckListener.NONE);
+
+        assertThat(report.standing()).isEqualTo(Standing.WRONG);
+        assertThat(report.stories()).anyMatch(line -> line.startsWith("MCTally has far more than its 125 pinned states"));
+    }
+
     /** No algorithm that can be found belongs to the specification. */
     @Tag("sweep")
     @Test
