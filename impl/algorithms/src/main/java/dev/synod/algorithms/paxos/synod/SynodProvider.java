@@ -120,7 +120,7 @@ public class SynodProvider implements AlgorithmProvider<Priest, Message> {
             case "restless" -> new Backoff(proposes, true);
             case "backoff" -> new Backoff(proposes, false);
             case "eager" -> new Eager(proposes, seat);
-            case "elected" -> new Elected(proposers, priests, seat);
+            case "elected" -> new Elected(machine.nodes(), machine.self(), proposes);
             default -> throw new IllegalArgumentException("Unknown policy \"" + name + "\".");
         };
     }
