@@ -37,4 +37,20 @@ THEOREM OwnsAHigherBallot ==
   BY <1>2, <1>4 DEF OwnerAt
 <1> QED
   BY <1>1, <1>3, <1>5
+
+\* Of any n numbers in a row, it owns one.
+THEOREM OwnsOneOfTheNext ==
+  ASSUME NEW S, NEW n \in Nat, NEW seat \in [S -> 0..(n - 1)], \A p, q \in S : seat[p] = seat[q] => p = q,
+         NEW p \in S, NEW x \in Int, x >= -1
+  PROVE  \E b \in (x + 1)..(x + n) : OwnerAt(seat, n, b) = p
+<1>1. PICK s \in 0..(n - 1) : s = seat[p]
+  OBVIOUS
+<1>2. PICK d \in Nat, r \in 0..(n - 1) : x + 1 = d * n + r
+  BY (x + 1) \div n \in Nat, (x + 1) % n \in 0..(n - 1), x + 1 = ((x + 1) \div n) * n + ((x + 1) % n)
+<1>3. PICK q \in {d, d + 1} : q * n + s \in (x + 1)..(x + n)
+  BY <1>2, (d + 1) * n = d * n + n
+<1>4. (q * n + s) % n = s
+  BY Remainder
+<1> QED
+  BY <1>1, <1>3, <1>4 DEF OwnerAt
 =============================================================================

@@ -27,6 +27,16 @@ LEMMA UpperBound ==
 <1> QED
   BY <1>3
 
+LEMMA Least ==
+  ASSUME NEW S, IsFiniteSet(S), NEW f, NEW T \in SUBSET S, T # {}, \A x \in S : f[x] \in Int
+  PROVE  \E x \in T : \A y \in T : f[x] =< f[y]
+<1>1. IsFiniteSet({f[x] : x \in T}) /\ {f[x] : x \in T} \subseteq Int /\ {f[x] : x \in T} # {}
+  BY FS_Subset, FS_Image
+<1>2. \E n \in {f[x] : x \in T} : \A k \in {f[x] : x \in T} : n =< k
+  BY <1>1
+<1> QED
+  BY <1>2
+
 THEOREM RetriesEnd ==
   ASSUME NEW STATE r, NEW STATE caps
   PROVE  /\ <>[](r \in Int) /\ <>[](\E k \in Nat : k \in caps)

@@ -659,7 +659,7 @@ class ReportPageTest {
         }
         assertThat(browser.complaints()).isEmpty();
 
-        Map.of("paxos", "PaxosLearns", "synod", "Refinement", "gallager-humblet-spira", "ChosenEdges",
+        Map.of("paxos", "CompletePaxos", "synod", "Refinement", "gallager-humblet-spira", "ChosenEdges",
                 "maekawa", "LocksComeBack", "tarry", "TarryTerminates", "lamport-clock", "ClockCondition",
                 "vector-clock", "PastCounted", "chandy-lamport", "ConsistentCut", "two-locks", "Leaving").forEach((name, proof) -> {
                     browser.run("location.hash = arguments[0]", "learn/" + name);
