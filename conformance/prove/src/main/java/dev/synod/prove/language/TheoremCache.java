@@ -7,8 +7,11 @@ import dev.synod.spec.Specification;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
-import dev.synod.tlc.KitFingerprint;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -27,7 +32,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class TheoremCache {
-    private static final String PROVER = KitFingerprint.of(Prover.class, Specification.class);
+    private static final String PROVER = build(Prover.class) + build(Specification.class);
 
     private final Path folder;
     private final String context;
@@ -55,6 +60,17 @@ final class TheoremCache {
         StringBuilder all = new StringBuilder(PROVER + spec.name() + ends + new TreeSet<>(syntax.standard()));
         texts.forEach((name, text) -> all.append("\n" + name + " " + text.size() + "\n" + String.join("\n", text)));
         context = String.valueOf(ProofCache.entryOfText(folder, all.toString()).getFileName());
+    }
+
+    /** Returns a text that changes with the jar or the folder of a class, or at each call if that is not found. */
+    private static String build(Class<?> type) {
+        CodeSource source = type.getProtectionDomain().getCodeSource();
+        try (Stream<Path> files = Files.walk(Path.of(source.getLocation().toURI()))) {
+            return files.sorted().map(Path::toFile).map(file -> file + " " + file.length() + " " + file.lastModified())
+                    .toList().toString();
+        } catch (IOException | URISyntaxException | RuntimeException e) {
+            return UUID.randomUUID().toString();
+        }
     }
 
     /** Returns the entry of the theorem with a statement; empty if it has no proof. */
