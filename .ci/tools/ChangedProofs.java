@@ -18,7 +18,12 @@ final class ChangedProofs {
         if (changedFiles.stream().anyMatch(PROVER.asMatchPredicate())) {
             return proofs;
         }
-        // Modules are matched by name alone, and also in comments. Either can only select a proof too many.
+        return importing(checkout, changedFiles).stream().filter(proofs::contains).toList();
+    }
+
+    /** Returns the bundled modules that have changed, or import one that has. */
+    static List<String> importing(Checkout checkout, Set<String> changedFiles) {
+        // Modules are matched by name alone, and also in comments. Either can only select a module too many.
         Set<String> affected = new HashSet<>();
         changedFiles.stream().filter(file -> file.matches("specs/.*\\.tla")).forEach(file -> affected.add(name(file)));
         List<String> modules = checkout.files("specs/**/*.tla");
@@ -27,7 +32,7 @@ final class ChangedProofs {
             modules.stream().filter(module -> imports(checkout.text(module)).anyMatch(affected::contains))
                     .forEach(module -> affected.add(name(module)));
         }
-        return proofs.stream().filter(proof -> affected.contains(name(proof))).toList();
+        return modules.stream().filter(module -> affected.contains(name(module))).toList();
     }
 
     private static Stream<String> imports(String text) {

@@ -74,9 +74,7 @@ final class Inventory {
         String ownCode = packages + ownPackage + "/.*";
         String sharedCode = packages + "(" + family + "/)?[^/]+(?<!Test)\\.java";
         String ownData = "(specs|traces)/" + family + "/" + name + "/.*";
-        // No specification, model or code uses a shared proof, and ChangedProofs selects the proofs that do.
-        String sharedModules = "specs/(" + family + "/)?lib/.*(?<!_proof)\\.tla";
-        add(new Check(Check.Kind.ALGORITHM, name), String.join("|", ownCode, sharedCode, ownData, sharedModules));
+        add(new Check(Check.Kind.ALGORITHM, name), String.join("|", ownCode, sharedCode, ownData));
 
         String prefix = "dev.synod.algorithms." + ownPackage.replace('/', '.') + ".";
         List<Check> ownTests = checks().stream().filter(check -> check.name().startsWith(prefix)).toList();

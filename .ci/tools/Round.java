@@ -2,6 +2,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -57,7 +58,10 @@ final class Round {
     }
 
     List<Check> selected() {
-        return inventory.checks().stream().filter(check -> isDue(check) || inventory.isChanged(check, changedFiles)).toList();
+        // A module changes with those that it imports. Proofs are selected on their own.
+        Set<String> affected = new HashSet<>(changedFiles);
+        ChangedProofs.importing(checkout, changedFiles).stream().filter(module -> !module.endsWith("_proof.tla")).forEach(affected::add);
+        return inventory.checks().stream().filter(check -> isDue(check) || inventory.isChanged(check, affected)).toList();
     }
 
     List<String> changedProofs() {

@@ -120,13 +120,19 @@ final class RoundTest {
     }
 
     @Test
-    void aSharedModuleSelectsTheAlgorithmsThatCanUseIt() throws IOException {
+    void aSharedModuleSelectsTheAlgorithmsThatImportIt() throws IOException {
+        write("specs/g/other/D.tla", "EXTENDS Family");
+        write("specs/g/lib/Family.tla", "EXTENDS Network");
+        write("specs/f/two-words/A.tla", "EXTENDS Rings");
+        commit();
+        raiseTo(5);
+        write("specs/lib/Unused.tla", "");
         write("specs/lib/Lemmas_proof.tla", "");
         write("specs/lib/README.md", "");
         assertEquals("p.Core p.First", selected());
-        write("specs/g/lib/Family.tla", "");
-        assertEquals("p.Core p.First other", selected());
         write("specs/lib/Network.tla", "");
+        assertEquals("p.Core p.First other", selected());
+        write("specs/lib/Rings.tla", "");
         assertEquals("p.Core p.First two-words other", selected());
     }
 
