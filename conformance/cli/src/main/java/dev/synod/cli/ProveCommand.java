@@ -263,6 +263,12 @@ final class ProveCommand implements Callable<Integer> {
         }
         ProofVerdict verdict = WrittenProofs.conclude(result.theorems().orElseThrow(), result.module(), library, tlapm,
                 result.session(), report, out);
+        List<String> conditions = Stream.concat(sizes().stream(),
+                result.inductions().stream().flatMap(each -> each.provisos().stream())).distinct().toList();
+        if (!result.inductions().isEmpty() && !conditions.isEmpty()) {
+            out.println("  The automatic theorems, and all that use them, are proved only provided that " + String.join(" and ", conditions));
+            out.flush();
+        }
         if (counterexamples != null && verdict != ProofVerdict.PROVED && automatic.isProved()) {
             notices().println("  warning: --counterexamples writes no trace for a written proof");
         }
@@ -305,10 +311,14 @@ final class ProveCommand implements Callable<Integer> {
     /** Says for which values of the constants a proof holds; empty if the module declares none. */
     private String scope(InductionResult result) {
         List<String> arbitrary = result.constants().stream().filter(constant -> !bounds.containsKey(constant)).toList();
-        List<String> sizes = bounds.entrySet().stream().map(bound -> bound.getKey() + " has " + bound.getValue() + " elements").toList();
+        List<String> sizes = sizes();
         return (arbitrary.isEmpty() ? "" : ", for all values of " + String.join(", ", arbitrary) + " that satisfy the assumptions")
                 + (sizes.isEmpty() ? "" : ", where " + String.join(", ", sizes))
                 + (result.provisos().isEmpty() ? "" : ", provided that " + String.join(" and ", result.provisos()));
+    }
+
+    private List<String> sizes() {
+        return bounds.entrySet().stream().map(bound -> bound.getKey() + " has " + bound.getValue() + " elements").toList();
     }
 
     private static ProofVerdict verdict(InductionResult result) {

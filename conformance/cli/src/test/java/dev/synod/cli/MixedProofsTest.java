@@ -26,6 +26,26 @@ class MixedProofsTest {
     }
 
     @Test
+    void aWrittenTheoremHasTheConditionsOfAnAutomaticOneThatItUses(@TempDir Path folder) throws IOException {
+        Path module = Files.writeString(folder.resolve("C_proof.tla"), """
+                ---- MODULE C_proof ----
+                EXTENDS Integers, TLAPS
+                CONSTANTS N, P
+                VARIABLES x, s
+                Spec == x = N /\\ s = {} /\\ [][x' = x + 1 /\\ \\E p \\in P : s' = s \\cup {p}]_<<x, s>>
+                Invariant == x \\in Int /\\ s \\subseteq P
+                One == \\A a, b \\in s : a = b
+                THEOREM Automatic == Spec => []One
+                THEOREM Spec => [](\\A a, b \\in s : b = a)
+                <1>1. One => \\A a, b \\in s : b = a BY DEF One
+                <1> QED BY <1>1, Automatic, PTL
+                ====
+                """);
+        assertThat(CommandRun.of("prove", module.toString(), "--specs", folder.toString(), "--bound", "P=1").ending(0))
+                .containsSubsequence("proved only provided that", "P has 1 elements", "N is an integer");
+    }
+
+    @Test
     void aClaimInTheFormOfAHintIsNotPassedOver(@TempDir Path folder) throws IOException {
         Path module = Files.writeString(folder.resolve("H_proof.tla"), """
                 ---- MODULE H_proof ----

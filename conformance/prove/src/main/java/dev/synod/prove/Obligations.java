@@ -41,6 +41,11 @@ public final class Obligations {
         return prover.invariant();
     }
 
+    /** Returns whether a prover fixes the size of a constant. */
+    public static boolean isBounded(Prover prover) {
+        return prover.isBounded();
+    }
+
     /** Does what {@link Prover#refute} does. */
     public static InductionResult refute(Prover prover, Path module, List<Path> library) {
         return prover.refutation(module, library);

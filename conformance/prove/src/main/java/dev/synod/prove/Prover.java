@@ -199,6 +199,10 @@ public final class Prover {
         return result.afterFindings(IgnoredCitations.of(specification, invariant));
     }
 
+    boolean isBounded() {
+        return !sizes.isEmpty();
+    }
+
     String invariant() {
         return invariant;
     }

@@ -92,6 +92,11 @@ final class AutomaticProofs {
         return stages.values().stream().flatMap(List::stream).map(Stage::whole).toList();
     }
 
+    /** Returns whether a stage that has run holds only for some of the constants that the assumptions allow. */
+    boolean restrictsConstants() {
+        return results().stream().anyMatch(result -> Obligations.isBounded(prover) || !result.provisos().isEmpty());
+    }
+
     /** Returns the result for the theorem with a statement; empty if it is not automatic. */
     Optional<Outcome> outcome(Position statement) {
         Step theorem = statements.get(statement);

@@ -221,7 +221,8 @@ final class ProofRun {
 
     /** Returns a theorem with one more leaf if it is a proved invariant that a small instance violates. */
     private CheckedTheorem tested(Walk.Theorem theorem, CheckedTheorem result) {
-        if (!result.isProved() || !result.upTo().isEmpty()) {
+        // The instance might have constants about which an automatic theorem claims nothing.
+        if (!result.isProved() || !result.upTo().isEmpty() || automatic(root).restrictsConstants()) {
             return result;
         }
         Position place = theorem.source().position();
