@@ -87,7 +87,10 @@ class AddedAssumptionsTest {
                 + configuration.getFileName().toString().replace(".cfg", "") + history + "\nAssuming == INSTANCE "
                 + proof.getFileName().toString().replace(".tla", "") + substitution + "\n"
                 + added(proof).stream().map(name -> "ASSUME Assuming!" + name + "\n").collect(Collectors.joining()) + "====\n");
-        return new ModelEvaluator(ModelLoader.load(module, Configuration.read(configuration), library(proof))).falseAssumption().isEmpty();
+        // The rules of Paxos assume something about their own ballots, which the model replaces by integers.
+        String replaced = proof.endsWith("PaxosRules_proof.tla") ? "(?m)^ *(No)?Ballot <-.*$" : "\\A";
+        Path constants = Files.writeString(folder.resolve("Assumed.cfg"), Files.readString(configuration).replaceAll(replaced, ""));
+        return new ModelEvaluator(ModelLoader.load(module, Configuration.read(constants), library(proof))).falseAssumption().isEmpty();
     }
 
     @Tag("sweep")
