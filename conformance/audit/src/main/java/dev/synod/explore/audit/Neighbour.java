@@ -48,15 +48,13 @@ record Neighbour(String change, Configuration configuration, boolean liveness) {
             if (!isRestriction(name, whole)) {
                 return;
             }
-            Optional<Definition> given = whole.definition(replacement);
             Optional<TlaValue> raised = engine.spec().definition(replacement).flatMap(set -> raised(set, engine));
             if (raised.isPresent()) {
                 all.add(new Neighbour("with " + name + " = " + raised.get(), assign(model, name, raised), fair));
             } else {
                 // An action that is switched off may be a fault, under which no progress is claimed.
-                boolean off = given.map(found -> whole.text(found.body().position())).orElse("").equals("FALSE");
                 all.add(new Neighbour("without " + name + " <- " + replacement, assign(model, name, Optional.empty()),
-                        fair && !off));
+                        fair && !isOff(replacement, whole)));
             }
         });
         model.values().forEach((name, value) -> {
@@ -78,6 +76,17 @@ record Neighbour(String change, Configuration configuration, boolean liveness) {
             all.add(new Neighbour("with Spec for " + script, unscripted, false));
         }
         return all;
+    }
+
+    private static boolean isOff(String replacement, ResolvedSpec whole) {
+        return whole.definition(replacement).map(found -> whole.text(found.body().position())).orElse("")
+                .equals("FALSE");
+    }
+
+    /** Returns whether an action is still replaced by another, whose bound may disable it where progress needs it. */
+    boolean boundsAnAction(ResolvedSpec whole) {
+        return configuration.substitutions().entrySet().stream().anyMatch(replaced -> !isOff(replaced.getValue(), whole)
+                && whole.definition(replaced.getKey()).filter(found -> found.level() == Level.ACTION).isPresent());
     }
 
     /** Returns whether a formula, or each of its conjuncts, is defined by the specification. */

@@ -73,6 +73,7 @@ final class NeighbourSearch {
     private int complete;
     private int cut;
     private int unusable;
+    private int withoutLiveness;
     private boolean timedOut;
 
     NeighbourSearch(ModelChecks.Selection models, CheckSettings settings, Findings findings) {
@@ -106,14 +107,16 @@ final class NeighbourSearch {
                     }
                 }
             }
-            if (complete + cut + unusable == 0) {
+            if (complete + cut + unusable + withoutLiveness == 0) {
                 return;
             } else if (complete + cut == 0) {
-                findings.add(new Finding(WHAT, "not run: none of them can be evaluated", Grade.NOT_RUN));
+                String why = unusable > 0 ? "none of them can be evaluated" : "their liveness cannot be judged";
+                findings.add(new Finding(WHAT, "not run: " + why, Grade.NOT_RUN));
                 return;
             }
             String verdict = "ok: " + complete + " searched completely and " + cut + " in part, "
-                    + unusable + " cannot be evaluated; " + Words.of(states, "state");
+                    + unusable + " cannot be evaluated; " + Words.of(states, "state")
+                    + (withoutLiveness == 0 ? "" : "; liveness left out in " + withoutLiveness);
             findings.add(new Finding(WHAT, verdict, Grade.GOOD));
             // A module may have been edited meanwhile, and a search that ran out of time may end on an idle machine.
             if (!timedOut && record.equals(record(module, quick))) {
@@ -173,7 +176,9 @@ final class NeighbourSearch {
             var loaded = ModelLoader.load(source, configuration, model.folder());
             // A constraint ends behaviours, and a reduction merges them, so neither has a fair one to judge.
             boolean live = neighbour.liveness() && loaded.constraints().isEmpty() && loaded.view() == null
-                    && loaded.actionConstraints().isEmpty() && loaded.symmetry().isEmpty();
+                    && loaded.actionConstraints().isEmpty() && loaded.symmetry().isEmpty()
+                    && !neighbour.boundsAnAction(source.root().spec());
+            withoutLiveness += live || loaded.liveness().isEmpty() ? 0 : 1;
             if (loaded.checks().isEmpty() && (!live || loaded.liveness().isEmpty())) {
                 return true;
             }

@@ -42,6 +42,7 @@ class NeighbourSearchTest {
             Two == 0..2
             Never == FALSE
             Bounded(n) == n =< Most /\\ x = 0 /\\ x' = n
+            LowBack == x \\in 1..2 /\\ x' = x - 1
             Skip == x # 1
             Script == Init /\\ [][Turn(1) \\/ Back]_x
             Own == x # 7
@@ -103,6 +104,13 @@ class NeighbourSearchTest {
         assertThat(verdict(search(MODULE, configuration))).startsWith("ok");
         assertThat(verdict(search(MODULE.replace("Back == x > 0", "Back == x \\in 1..2"), configuration)))
                 .isEqualTo("FAILED: violates Returns: MCDial with Amount = {0, 1, 2, 3}");
+    }
+
+    @Test
+    void aBoundedActionThatBlocksIsNotBlamedOnTheSpecification() throws Exception {
+        String configuration = "Amount <- Two Jam <- Never Back <- LowBack SPECIFICATION FairSpec PROPERTY Returns";
+
+        assertThat(verdict(search(MODULE, configuration))).startsWith("ok").endsWith("liveness left out in 3");
     }
 
     @Test
