@@ -39,8 +39,8 @@ final class GrowthWatch implements CheckListener {
     void report(Findings findings) {
         if (!outgrown.isEmpty()) {
             findings.add(new Finding("size of a model", "FAILED: " + outgrown, Grade.WRONG));
-            findings.explain(outgrown + ", so its search was stopped. Look for an action that can repeat for"
-                    + " ever; if the change is intended, update the counts with synod check --pin");
+            findings.explain(outgrown + ", so its search was stopped. Look for an action that can repeat"
+                    + " forever; if the change is intended, update the counts with synod check --pin");
         }
     }
 
