@@ -11,7 +11,7 @@
 (* is news to another: fairness would end the rest.                        *)
 (* 3. In such a state, all have the decree. This needs no temporal logic.  *)
 (***************************************************************************)
-EXTENDS CompleteSynod_proof, Retrying_proof, OwnBallots_proof
+EXTENDS CompleteSynod_proof, SynodInvariant_proof, Retrying_proof, OwnBallots_proof
 
 Tried(b) == b \in Nat /\ Owner(b) \in Priest /\ b =< lastTried[Owner(b)]
 

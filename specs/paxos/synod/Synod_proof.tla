@@ -170,8 +170,6 @@ THEOREM AlwaysPassed == Spec => []WrittenHasPassed
 
 THEOREM AlwaysTypeOK == Spec => []TypeOK
 
-THEOREM AlwaysInvariant == Spec => []Invariant
-
 (***************************************************************************)
 (* The appendix of the paper prints I1 to I7, which are not inductive: a   *)
 (* step leads from a state in which all of them are true to one in which   *)

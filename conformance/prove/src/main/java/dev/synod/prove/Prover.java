@@ -9,7 +9,6 @@ import dev.synod.prove.inference.SampledInduction;
 import dev.synod.prove.instance.Kinds;
 import dev.synod.prove.instance.OwnModels;
 import dev.synod.prove.instance.ProofChecks;
-import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.obligations.ConstantLemmas;
 import dev.synod.prove.obligations.GivenLemmas;
 import dev.synod.prove.obligations.IgnoredModules;
@@ -26,9 +25,6 @@ import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
 import dev.synod.spec.checks.RefusedException;
 import dev.synod.spec.finding.Finding;
-import dev.synod.spec.resolved.Expr;
-import dev.synod.spec.resolved.Position;
-import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -350,21 +346,8 @@ public final class Prover {
         return ProofResult.of(refutation(module, library));
     }
 
-    /** A theorem {@code Spec => []Invariant} is there to be cited. Another invariant need not imply it, so it is no target. */
-    private FlatModule withoutTheUsualInvariant(FlatModule specification) {
-        ResolvedSpec spec = specification.resolved();
-        List<Position> exporting = SafetyClaim.ofInduction(spec).stream().filter(claim -> claim.properties().stream()
-                .allMatch(property -> property instanceof Expr.Call call && call.symbol().name().equals(ProofModule.INVARIANT)))
-                .map(SafetyClaim::position).toList();
-        ResolvedSpec others = spec.withStatements(
-                spec.statements().stream().filter(step -> !exporting.contains(GivenLemmas.position(step))).toList());
-        boolean keepsAll = invariant.equals(ProofModule.INVARIANT) || !replaced.isEmpty() || exporting.isEmpty()
-                || SafetyClaim.ofInduction(others).isEmpty();
-        return keepsAll ? specification : new FlatModule(others, specification.syntax());
-    }
-
     InductionResult refutation(Path module, List<Path> library) {
-        FlatModule specification = withoutTheUsualInvariant(checked(module, library, replaced));
+        FlatModule specification = checked(module, library, replaced);
         InductionResult result = refuting(specification, module, library, (refuting, induction) -> refuting.refute(),
                 induction -> Refuting.result(specification,
                         new KernelInduction(induction, invariant, sizes, module, library, limit.multipliedBy(LONG)).counterexample()));

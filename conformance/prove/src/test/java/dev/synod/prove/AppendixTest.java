@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,19 @@ class AppendixTest {
             assertThat(o.step()).isEqualTo("ReceiveBeginBallot");
             assertThat(o.goal()).isEqualTo("I6");
             assertThat(o.story()).last().asString().contains("cannot be reached");
+        });
+    }
+
+    /** {@code synod prove synod --without QuorumsPromised --refute} shows a step, which a theorem about the whole invariant would hide. */
+    @Test
+    @Tag("sweep")
+    void aStepLeavesTheInvariantWithoutItsEighthConjunct() {
+        ProofResult result = new Prover().without(Set.of("QuorumsPromised")).within(Duration.ofMinutes(1))
+                .refute(SYNOD.resolve("Synod_proof.tla"), List.of());
+
+        assertThat(result.obligations()).singleElement().satisfies(o -> {
+            assertThat(o.verdict()).isEqualTo(ProofVerdict.REFUTED);
+            assertThat(o.step()).isNotEmpty();
         });
     }
 
