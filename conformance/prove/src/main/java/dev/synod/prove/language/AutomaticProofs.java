@@ -92,9 +92,10 @@ final class AutomaticProofs {
         return stages.values().stream().flatMap(List::stream).map(Stage::whole).toList();
     }
 
-    /** Returns whether a stage that has run holds only for some of the constants that the assumptions allow. */
-    boolean restrictsConstants() {
-        return results().stream().anyMatch(result -> Obligations.isBounded(prover) || !result.provisos().isEmpty());
+    /** Returns whether a checked theorem rests on a stage that may hold only for some of the allowed constants. */
+    boolean restrictsConstants(Position statement) {
+        return depth(statement) > 0 && (Obligations.isBounded(prover)
+                || results().stream().anyMatch(result -> !result.provisos().isEmpty()));
     }
 
     /** Returns the result for the theorem with a statement; empty if it is not automatic. */

@@ -221,11 +221,11 @@ final class ProofRun {
 
     /** Returns a theorem with one more leaf if it is a proved invariant that a small instance violates. */
     private CheckedTheorem tested(Walk.Theorem theorem, CheckedTheorem result) {
+        Position place = theorem.source().position();
         // The instance might have constants about which an automatic theorem claims nothing.
-        if (!result.isProved() || !result.upTo().isEmpty() || automatic(root).restrictsConstants()) {
+        if (!result.isProved() || !result.upTo().isEmpty() || automatic(root).restrictsConstants(place)) {
             return result;
         }
-        Position place = theorem.source().position();
         List<SafetyClaim> claims = SafetyClaim.of(root.spec()).stream().filter(claim -> claim.position().equals(place)).toList();
         return SpotCheck.violation(root.spec(), claims, rootFile, folders, (constant, value) -> true, assertions::add).map(why -> {
             List<CheckedLeaf> leaves = new ArrayList<>(result.leaves());

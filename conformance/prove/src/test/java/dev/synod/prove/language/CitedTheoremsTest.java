@@ -135,6 +135,21 @@ class CitedTheoremsTest {
     }
 
     @Test
+    void aWrittenTheoremThatUsesNoInferredTypeIsTestedOnASmallInstance() throws IOException {
+        ModuleResult result = prove("""
+                EXTENDS Integers, TLC, TLAPS
+                CONSTANT N
+                VARIABLE x
+                Invariant == x \\in Int
+                THEOREM x = N /\\ [][x' = x + 1]_x => []Invariant
+                Other == x = 0 /\\ [][Assert(x < 1, "too large") /\\ x' = x + 1]_x
+                THEOREM Other => [](x = x)
+                <1> QED BY PTL""");
+
+        assertThat(result.warnings()).as(report(result)).anyMatch(warning -> warning.contains("too large"));
+    }
+
+    @Test
     void aTheoremUnderMoreFairnessIsNotUsedAndTheOthersStand() throws IOException {
         ModuleResult result = prove(SUMS + """
                 Invariant == Counted /\\ y \\in Nat
