@@ -16,13 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the verdicts on automatic and written theorems that cite each other with the engine's search. */
 @NullMarked
@@ -36,16 +35,12 @@ class GeneratedCitationsTest {
         assertThat(compare(0, 3).keySet()).contains("true and proved").anyMatch(kind -> kind.startsWith("false"));
     }
 
-    static IntStream batches() {
-        return IntStream.range(0, 20);
-    }
-
-    /** Each case has 100 theorems. */
+    /** Each case has 500 theorems. */
     @Tag("deep")
     @ParameterizedTest
-    @MethodSource("batches")
-    void twoThousandTheoremsHaveNoWrongVerdict(int batch) throws IOException {
-        assertThat(compare(5 * batch, 5)).containsKey("false and open");
+    @ValueSource(ints = {0, 25, 50, 75})
+    void twoThousandTheoremsHaveNoWrongVerdict(int first) throws IOException {
+        assertThat(compare(first, 25)).containsKeys("true and proved", "false and conditional", "false and open");
     }
 
     /** Returns how many theorems there are of each truth and verdict. */
