@@ -5,7 +5,7 @@
 (* goes wrong: either two decrees are passed already, or one step makes    *)
 (* another conjunct false.  The comment says which.                        *)
 (*                                                                         *)
-(*   synod prove synod --needed                                            *)
+(*   synod prove Synod --needed                                            *)
 (*                                                                         *)
 (* No run comes to such a state.  But that is what the proof has to show,  *)
 (* and without C it could not.                                             *)

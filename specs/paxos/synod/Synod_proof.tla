@@ -175,7 +175,7 @@ THEOREM AlwaysTypeOK == Spec => []TypeOK
 (* step leads from a state in which all of them are true to one in which   *)
 (* I6 is false.                                                            *)
 (*                                                                         *)
-(*   synod prove synod --invariant Printed --refute                        *)
+(*   synod prove Synod --invariant Printed --refute                        *)
 (*                                                                         *)
 (* The smallest such step needs one priest.  It has begun ballots 0 and 1  *)
 (* for two decrees, has lost its slip of paper, and has promised nothing   *)

@@ -23,7 +23,7 @@ class AppendixTest {
     @TempDir
     private Path folder;
 
-    /** {@code synod prove synod --invariant Printed --refute}. */
+    /** {@code synod prove Synod --invariant Printed --refute}. */
     @Test
     @Tag("sweep")
     void thePrintedInvariantsAreNotInductive() {
@@ -37,7 +37,7 @@ class AppendixTest {
         });
     }
 
-    /** {@code synod prove synod --without QuorumsPromised --refute} shows a step, which a theorem about the whole invariant would hide. */
+    /** {@code synod prove Synod --without QuorumsPromised --refute} shows a step, which a theorem about the whole invariant would hide. */
     @Test
     @Tag("sweep")
     void aStepLeavesTheInvariantWithoutItsEighthConjunct() {
