@@ -60,7 +60,8 @@ final class Round {
     List<Check> selected() {
         // A module changes with those that it imports. Proofs are selected on their own.
         Set<String> affected = new HashSet<>(changedFiles);
-        ChangedProofs.importing(checkout, changedFiles).stream().filter(module -> !module.endsWith("_proof.tla")).forEach(affected::add);
+        affected.addAll(ChangedProofs.importing(checkout, changedFiles));
+        affected.removeIf(file -> file.matches("specs/.*_proof\\.tla"));
         return inventory.checks().stream().filter(check -> isDue(check) || inventory.isChanged(check, affected)).toList();
     }
 
@@ -117,8 +118,6 @@ final class Round {
         System.out.printf("ci: recorded CPU minutes: %.0f in every round and one of the shards %s, against a budget of %d; "
                 + "%.0f more for %d changed checks%n", common / 60.0, ofShards, BUDGET, shards.seconds(onlyChanged) / 60.0,
                 onlyChanged.size());
-        selected.stream().filter(check -> !shards.lists(check))
-                .forEach(check -> System.out.println("ci: " + check + " is not in " + Shards.FILE + ", so it always runs"));
 
         int commits = checkout.git("rev-list", checkout.previousRound() + "..HEAD").size();
         System.out.println("ci: the round has " + commits + " commits, after " + checkout.previousRound());

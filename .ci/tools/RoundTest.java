@@ -127,7 +127,7 @@ final class RoundTest {
         commit();
         raiseTo(5);
         write("specs/lib/Unused.tla", "");
-        write("specs/lib/Lemmas_proof.tla", "");
+        write("specs/f/two-words/C_proof.tla", "");
         write("specs/lib/README.md", "");
         assertEquals("p.Core p.First", selected());
         write("specs/lib/Network.tla", "");

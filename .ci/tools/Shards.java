@@ -37,10 +37,6 @@ final class Shards {
         }
     }
 
-    boolean lists(Check check) {
-        return rows.containsKey(check);
-    }
-
     String group(Check check) {
         return rows.getOrDefault(check, UNLISTED).group();
     }
