@@ -48,6 +48,9 @@ class FacesTest {
     @Test
     void commandsOnThePageAreThere() throws IOException {
         Set<String> commands = column(COMMANDS, "| Task |", "[a-z]+(?: --[a-z]+)?");
+        String sameNames = Files.readAllLines(COMMANDS).stream().filter(line -> line.startsWith("| Other tasks |"))
+                .findFirst().orElseThrow();
+        Pattern.compile("`([a-z]+)`").matcher(sameNames).results().forEach(goal -> commands.add(goal.group(1)));
         assertThat(commands).contains("check", "parse", "translate", "typeset", "prove");
         for (String command : commands) {
             String[] words = command.split(" ");

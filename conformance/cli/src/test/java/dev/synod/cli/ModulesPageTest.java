@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPath;
@@ -23,13 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
 
-/** Checks the diagram and the table of modules in architecture.md against the POMs; {@code -Dsynod.write=true} updates them. */
+/** Checks the modules in architecture.md against the POMs; {@code -Dsynod.write=true} redraws the diagram. */
 @NullMarked
 class ModulesPageTest {
 
     private static final Path ROOT = Path.of("../..");
     private static final Path PAGE = ROOT.resolve("conformance/docs/architecture.md");
-    private static final Pattern ROW = Pattern.compile("^\\| `((?:impl|conformance)/[\\w-]+)` \\| (.*) \\|[^|]*\\|$", Pattern.MULTILINE);
+    private static final Pattern ROW = Pattern.compile("^\\| `((?:impl|conformance)/[\\w-]+)` \\| ", Pattern.MULTILINE);
     private static final Pattern DIAGRAM = Pattern.compile("```mermaid\n.*?```", Pattern.DOTALL);
     private static final String DEPENDENCIES =
             "/project/dependencies/dependency[groupId='dev.synod' and not(scope='test' or optional)]/artifactId";
@@ -60,18 +59,13 @@ class ModulesPageTest {
         modules.put("impl/b", List.of("impl/a"));
         modules.put("conformance/c", List.of("impl/a", "impl/b"));
 
-        assertThat(updated("```mermaid\nimpl_a --> impl_b\n```\n| `impl/a` | First | b |\n| `conformance/c` | Third | |\n", modules))
-                .contains("impl_b --> impl_a\n", "conformance_c --> impl_b\n", "| First | |\n", "| Third | impl/a, impl/b |\n")
+        assertThat(updated("```mermaid\nimpl_a --> impl_b\n```\n", modules))
+                .contains("impl_b --> impl_a\n", "conformance_c --> impl_b\n")
                 .doesNotContain("impl_a -->");
     }
 
     private static String updated(String page, Map<String, List<String>> modules) {
-        String drawn = DIAGRAM.matcher(page).replaceFirst(diagram(modules));
-        return ROW.matcher(drawn).replaceAll(row -> {
-            String uses = modules.getOrDefault(row.group(1), List.of()).stream().map(used -> " " + used.replace("conformance/", ""))
-                    .collect(joining(","));
-            return Matcher.quoteReplacement("| `" + row.group(1) + "` | " + row.group(2) + " |" + uses + " |");
-        });
+        return DIAGRAM.matcher(page).replaceFirst(diagram(modules));
     }
 
     private static String diagram(Map<String, List<String>> modules) {

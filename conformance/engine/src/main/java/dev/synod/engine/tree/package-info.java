@@ -1,6 +1,9 @@
 /**
  * Evaluates formulas on packed states by decision trees, which are learnt from the evaluator when a state needs a path that is missing.
  *
+ * <p>Most actions read one element of a large variable, so the trees test parts of a packed state. Generating bytecode
+ * could be faster, but would be another implementation of TLA+.
+ *
  * <p>A formula has one tree for each alternative that is chosen before anything is read ({@code Roots}). Each thread has its own trees
  * ({@code Forest}). The plain evaluator serves a tree whose learning does not pay ({@code Payoff}). It gives the same results in the same
  * order, so that time decides nothing but speed. {@code TreeAccount} turns all trees off while states cost more with them than without.
