@@ -102,7 +102,10 @@ public final class Scenario<S extends Record, M> {
         return this;
     }
 
-    /** Chooses the state that is shown: TLA+ expressions, each with an optional {@code LABEL: }. A function on nodes is shown on them. */
+    /**
+     * Chooses the state that is shown: TLA+ expressions, each with an optional {@code LABEL: }. A function on nodes is
+     * shown on them. In a grid of slots, the fields {@code ballot} and {@code state} get their own lines.
+     */
     public Scenario<S, M> show(String... expressions) {
         lecture.put("show", new Value.Tup(Stream.of(expressions).<Value>map(Value::of).toList()));
         return this;
@@ -116,7 +119,8 @@ public final class Scenario<S extends Record, M> {
 
     /**
      * Says how messages of a type are written. In the template, {@code {a.b}} stands for field b of field a, and {@code {a,b}} for the
-     * pair of both, or a dash if one is null.
+     * pair of both, or a dash if one is null. A word after a bar replaces the dash.
+     * A path through a set continues in each element.
      */
     public Scenario<S, M> label(Class<? extends M> type, String template) {
         labels.put(type.getSimpleName(), Value.of(template));

@@ -8,8 +8,9 @@
  * not grow if another constant, such as a set of quorums, is made of its elements. Mutants are used if {@code mutant_D} replaces {@code D}.
  * If the reference always ends, solutions must end too.
  *
- * <p>To prove: up to three named conjuncts of the invariant become lemmas. Of a written proof, the last theorem {@code Spec => []P} is the
- * task, its step {@code Inv => P} gives the invariant, and the proofs that it extends are given.
+ * <p>To prove: up to three named conjuncts of the invariant become lemmas. Of a written proof, each theorem
+ * {@code Spec => []P} is a task. The last one's step {@code Inv => P} gives the invariant, and the proofs that it
+ * extends are given.
  */
 @API(status = API.Status.INTERNAL)
 package dev.synod.course.make;

@@ -1,6 +1,11 @@
 /**
  * Compares two specifications with different variables by the values that their mappings give.
  *
+ * <p>This replaces three kinds of criteria that earlier labs have. Each takes a configuration as its {@code model}.
+ * {@code accepts} demands that the submission allows written {@code runs}, or random {@code walks} with {@code steps}
+ * and {@code seed}. {@code rejects} demands that it refuses just the last step of written {@code runs}, or of those of
+ * the {@code broken} references. {@code states} demands that number of {@code states}, by default the reference's.
+ *
  * <p>Inclusion is searched breadth-first in both directions. Random walks follow if that is not exhaustive.
  *
  * <p>A trivial specification must earn nothing. It is trivial if its wrong steps outnumber the reference's steps, if it never changes an

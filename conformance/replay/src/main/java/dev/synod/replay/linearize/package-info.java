@@ -9,6 +9,10 @@
  * ({@code Regions}), cells, {@code Projection}s and the {@code Revision} are read off these, and so do not depend on how an action is
  * written. {@code SymbolicCallsTest} compares them with the evaluator, and {@code EquivalentFormsTest} the verdicts with brute force.
  *
+ * <p>The analysis looks through operators, LET, IF and CASE. An entry is set by EXCEPT, by {@code (k :> v) @@ m} or by
+ * a function over {@code DOMAIN m \cup {k}}, and deleted by one over {@code DOMAIN m \ {k}}. An element is added or
+ * removed by a union, a difference or a filter.
+ *
  * <p>Overlapping calls on a stack or a queue leave too many orders to follow. Synod then guesses one from the later responses, and
  * replays it before it accepts the history. To refute such a history, it follows only a few values through the specification and forgets
  * the other elements of sequences. Both work best if the values are distinct. {@code synod replay} makes the same guess where nodes log

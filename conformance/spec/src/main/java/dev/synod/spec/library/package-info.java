@@ -1,6 +1,9 @@
 /**
  * The library modules that come with Synod.
  *
+ * <p>These cannot be evaluated: CounterExample, ToTrace, TLCDefer, TLCEvalDefinition, an interactive PickSuccessor,
+ * Gen, NodesOfDirectedMultiGraph outside a picture, and an AssertError with another message than the bundled TLC's.
+ *
  * <p>As in the originals' Java code, FoldSet, FoldFunction and FoldBag start at the element that CHOOSE takes first,
  * and SelectInSubSeq returns an index of the whole sequence. A shift by 32 places or more gives 0. DotDiGraph names
  * nodes by their fingerprints, and SVGElemToString lists attributes in the order in which TLC first met their names,

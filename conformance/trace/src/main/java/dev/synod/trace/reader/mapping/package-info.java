@@ -46,9 +46,13 @@
  * an action; where no group names the action, if the text has the pattern's fixed words. A pointer looks misspelt if
  * it leads into an ignored object or resembles an ignored key, as does a field after a wildcard that no element has.
  *
- * <p>Without {@code by}, a setup line may not change a {@code #setup} value after the first step of any node, and
- * merged logs must agree on the values that they give. A draft reads the first 20,000 lines or 8 MiB, and replays up
- * to 2,000 lines if all constants have values.
+ * <p>Of the updates, "Update", "Replace" and "Set" replace the value at the path. "SetKey" takes
+ * a key and a value, and "ResetKey" and "RemoveKey" store the null constant; all three keep the function's
+ * domain. "UpdateRec" ignores fields that the record lacks. Removing from a bag keeps the key with the count 0.
+ * "InitWithValue" and "ResetWithValue" put the argument's fields into the initial value, and
+ * "InitRec" resets only the fields that the initial value has.
+ *
+ * <p>A draft reads the first 20,000 lines or 8 MiB, and replays up to 2,000 lines if all constants have values.
  */
 @API(status = API.Status.INTERNAL)
 package dev.synod.trace.reader.mapping;
