@@ -16,6 +16,8 @@
 (***************************************************************************)
 EXTENDS MCSynod
 
+\* synod: accept fairness-outside-next Fairness: PromptNext only postpones the other steps until all is sent
+
 OneDecree == {d1}
 
 Candidate == {p1, p2}

@@ -44,7 +44,11 @@ final class Source {
 
     /** Quotes an expression for an acceptance. A hash stands for the rest of a long text, so that any change ends the acceptance. */
     String identify(Expr expr) {
-        String text = text(expr).replace('`', '\'');
+        return identify(spec, expr);
+    }
+
+    static String identify(ResolvedSpec spec, Expr expr) {
+        String text = text(spec, expr).replace('`', '\'');
         if (text.length() <= LONGEST_QUOTE) {
             return "`" + text + "`";
         }
@@ -53,12 +57,12 @@ final class Source {
         return "`%s ... %08x`".formatted(text.substring(0, LONGEST_QUOTE).strip(), hash.getValue());
     }
 
-    private String text(Expr expr) {
+    private static String text(ResolvedSpec spec, Expr expr) {
         return TlaSource.withoutComments(spec.text(expr.position())).strip().replaceAll("\\s+", " ");
     }
 
     String quote(Expr expr) {
-        String text = expr.position().plusCalText().orElseGet(() -> text(expr));
+        String text = expr.position().plusCalText().orElseGet(() -> text(spec, expr));
         return "`" + (text.length() <= LONGEST_QUOTE ? text : text.substring(0, LONGEST_QUOTE).strip() + " ...") + "`";
     }
 

@@ -81,7 +81,7 @@ final class UnusedActions {
     }
 
     /** Returns where the variables are declared that an action assigns or leaves unchanged. */
-    private static Set<Position> assigned(Expr action) {
+    static Set<Position> assigned(Expr action) {
         Expr expr = Logic.unfolded(action);
         Set<Position> found = new HashSet<>();
         if (expr.is(Builtin.UNCHANGED) || (expr.is(Builtin.EQUAL) || expr.is(Builtin.IN)) && expr.parts().get(0).is(Builtin.PRIME)) {

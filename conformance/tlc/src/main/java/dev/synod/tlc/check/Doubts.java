@@ -1,5 +1,6 @@
 package dev.synod.tlc.check;
 
+import dev.synod.spec.analysis.Acceptance;
 import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.config.ConfigParser;
 import dev.synod.spec.config.Statements;
@@ -7,7 +8,6 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.Model;
-import dev.synod.tlc.vacuity.Acceptance;
 import dev.synod.tlc.vacuity.ModelFiles;
 import java.io.IOException;
 import java.nio.file.Path;

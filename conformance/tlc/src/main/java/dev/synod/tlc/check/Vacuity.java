@@ -1,11 +1,11 @@
 package dev.synod.tlc.check;
 
+import dev.synod.spec.analysis.Acceptance;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.limit.TimedTask;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
-import dev.synod.tlc.vacuity.Acceptance;
 import dev.synod.tlc.vacuity.Union;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +25,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 
@@ -127,7 +128,8 @@ public final class Vacuity {
             Union union = union();
             for (CheckedModel model : report.models()) {
                 Started task = started.get(model.model());
-                judged.add(task != null && passed.containsKey(task.run()) ? judge(task.run(), union).of(model.model()) : model);
+                judged.add(task != null && passed.containsKey(task.run()) ? judge(task.run(), union).of(model.model())
+                        : withCause(model));
             }
         } catch (CancellationException e) {
             report.models().forEach(model -> judged.add(strict && hasPassed(model) ? VacuityVerdict.stopped(model) : model));
@@ -135,6 +137,16 @@ public final class Vacuity {
             tasks.forEach(task -> task.cancel(true));
         }
         return CheckedModels.of(judged, report.duration().plusNanos(System.nanoTime() - start));
+    }
+
+    /** Names the fair actions that the relation lacks, if a model is undecided because no behaviour is fair. */
+    private CheckedModel withCause(CheckedModel report) throws IOException, InterruptedException {
+        Started task = started.get(report.model());
+        if (task == null || Doubts.vacuous(report.warnings()).isEmpty()) {
+            return report;
+        }
+        await(task.task());
+        return report.withWarnings(Stream.concat(report.warnings().stream(), task.run().ofFairness()).distinct().toList());
     }
 
     /** Combines the models. Suites keep faulty actions behind a constant that only a failing configuration sets; these are not dead. */

@@ -1,5 +1,6 @@
 package dev.synod.tlc.check;
 
+import dev.synod.spec.analysis.Acceptance;
 import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.analysis.ModelFacts;
 import dev.synod.spec.analysis.VacuityAnalysis;
@@ -9,7 +10,6 @@ import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.manifest.Model;
-import dev.synod.tlc.vacuity.Acceptance;
 import dev.synod.tlc.vacuity.ExerciseCache;
 import dev.synod.tlc.vacuity.ModelFiles;
 import dev.synod.tlc.vacuity.Union;
@@ -138,7 +138,9 @@ final class VacuityRun {
             VacuityAnalysis.Resources resources = new VacuityAnalysis.Resources(time, settings.cores(), memory(), settings.work(),
                     run.diskReserve());
             Optional.ofNullable(reached.get()).ifPresent(loaded::reuse);
-            attempt(() -> loaded.search(keys::contains, valid, resources));
+            // The fair actions need a search of their own, which would double the time of an ordinary check.
+            attempt(() -> loaded.search(key -> keys.contains(key) && (strict || !key.equals(Exercise.FAIR_STEPS)), valid,
+                    resources));
         }
         analysis = null;
         reached.clear();
@@ -196,9 +198,19 @@ final class VacuityRun {
         Exercise known = Objects.requireNonNull(exercise);
         List<Exercise.Gap> gaps = new ArrayList<>(known.gaps());
         gaps.addAll(known.turnedOff());
+        if (Doubts.vacuous(checked.warnings()).isPresent()) {
+            // Such a model passes only if its author has accepted that no behaviour is fair, which covers the cause.
+            gaps.removeIf(gap -> gap.finding().kind() == FindingKind.FAIRNESS_OUTSIDE_NEXT);
+        }
         checked.warnings().stream().filter(finding -> Acceptance.OF_CHECKS.contains(finding.kind()))
                 .forEach(finding -> gaps.add(Exercise.Gap.of(given.moduleName(), finding)));
         return new Union.Member(files(), known.with(gaps));
+    }
+
+    /** Returns the findings about fair actions so far. */
+    Stream<Finding> ofFairness() {
+        return Stream.ofNullable(exercise).flatMap(known -> known.gaps().stream()).map(Exercise.Gap::finding)
+                .filter(finding -> finding.kind() == FindingKind.FAIRNESS_OUTSIDE_NEXT);
     }
 
     /** Returns the model's files, which are read at the first call. */

@@ -1,5 +1,6 @@
 package dev.synod.tlc.diagnostic;
 
+import dev.synod.spec.analysis.Acceptance;
 import dev.synod.spec.difference.Rows;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
@@ -13,7 +14,6 @@ import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.State;
-import dev.synod.tlc.vacuity.Acceptance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

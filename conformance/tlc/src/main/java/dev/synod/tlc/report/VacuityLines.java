@@ -1,11 +1,11 @@
 package dev.synod.tlc.report;
 
+import dev.synod.spec.analysis.Acceptance;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Severity;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckedModels;
-import dev.synod.tlc.vacuity.Acceptance;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

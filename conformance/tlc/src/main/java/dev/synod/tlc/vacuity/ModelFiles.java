@@ -1,5 +1,6 @@
 package dev.synod.tlc.vacuity;
 
+import dev.synod.spec.analysis.Acceptance;
 import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.ModuleScan;

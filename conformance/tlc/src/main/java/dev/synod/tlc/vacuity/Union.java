@@ -1,5 +1,6 @@
 package dev.synod.tlc.vacuity;
 
+import dev.synod.spec.analysis.Acceptance;
 import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.analysis.Exercise.Gap;
 import dev.synod.spec.finding.Finding;
@@ -95,7 +96,8 @@ public final class Union {
     /** Returns a model with a finding that its search is unfinished, if it is and no other finding says so. */
     public Member withUnfinished(Member member, String module) throws IOException {
         Exercise known = member.exercise();
-        if (pending(member).isEmpty() || !remaining(member).stream().allMatch(Gap::certain)) {
+        if (pending(member).isEmpty() || remaining(member).stream()
+                .anyMatch(gap -> !gap.certain() && gap.finding().kind() != FindingKind.FAIRNESS_OUTSIDE_NEXT)) {
             return member;
         }
         List<Gap> gaps = new ArrayList<>(known.gaps());
@@ -111,8 +113,7 @@ public final class Union {
             List<Acceptance> fitting = fitting(member, gap);
             long rivals = fitting.isEmpty() ? 0 : findingsFor(fitting, member, gap);
             if (!fitting.isEmpty() && rivals <= fitting.size()) {
-                findings.accepted().add(Finding.of(FindingKind.ACCEPTED_FINDING, found.place(),
-                        found.message() + "; accepted as " + found.kind().id() + ": " + fitting.get(0).reason(), ""));
+                findings.accepted().add(fitting.get(0).noted(found));
                 continue;
             } else if (!fitting.isEmpty() && gap.certain()) {
                 findings.faulty().add(Finding.of(FindingKind.INVALID_ACCEPTANCE, fitting.get(0).place(), "the acceptance fits " + rivals

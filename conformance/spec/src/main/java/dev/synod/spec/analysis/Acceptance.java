@@ -1,6 +1,5 @@
-package dev.synod.tlc.vacuity;
+package dev.synod.spec.analysis;
 
-import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
@@ -34,7 +33,7 @@ public record Acceptance(Path file, Place place, FindingKind kind, String subjec
     public static final Set<FindingKind> OF_ANALYSIS = Set.of(FindingKind.DEAD_ACTION, FindingKind.DEAD_BRANCH, FindingKind.UNUSED_ACTION,
             FindingKind.VACUOUS_CONDITION, FindingKind.EMPTY_DOMAIN, FindingKind.ABSENT_VALUE, FindingKind.LIVENESS_UNDER_CONSTRAINT,
             FindingKind.FALSE_INSTANCE_ASSUMPTION, FindingKind.RANDOM_VALUE, FindingKind.VACUITY_UNDECIDED,
-            FindingKind.UNFALSIFIABLE_INVARIANT, FindingKind.NO_STATE_CHANGE);
+            FindingKind.UNFALSIFIABLE_INVARIANT, FindingKind.NO_STATE_CHANGE, FindingKind.FAIRNESS_OUTSIDE_NEXT);
 
     private static final Pattern MARK = Pattern.compile("(?i)\\bsynod\\h*:\\h*accept\\b(.*?)(?:\\*+\\)|$)");
     private static final Pattern FORM = Pattern.compile("\\h+(\\S+)\\h+(\\S+?)((?:\\h+`[^`]*`)*)\\h*:\\h*(\\H.*?)\\h*");
@@ -50,7 +49,7 @@ public record Acceptance(Path file, Place place, FindingKind kind, String subjec
     }
 
     /** Reads the acceptances in the text of a file, and reports those that are malformed. */
-    static List<Acceptance> in(Path file, String text, Consumer<Finding> malformed) {
+    public static List<Acceptance> in(Path file, String text, Consumer<Finding> malformed) {
         List<Acceptance> found = new ArrayList<>();
         String name = file.toString().endsWith(".tla") ? file.getFileName().toString() : Words.path(file);
         List<String> lines = text.lines().toList();
@@ -87,12 +86,19 @@ public record Acceptance(Path file, Place place, FindingKind kind, String subjec
         return kind.map(known -> new Acceptance(file, place, known, form.group(2), form.group(3).strip(), form.group(4)));
     }
 
-    boolean isInModule() {
+    /** Returns the note that stands for a finding which this accepts. */
+    public Finding noted(Finding found) {
+        return Finding.of(FindingKind.ACCEPTED_FINDING, found.place(),
+                found.message() + "; accepted as " + found.kind().id() + ": " + reason, "");
+    }
+
+    /** Returns whether it stands in a module, and not in a configuration. */
+    public boolean isInModule() {
         return file.toString().endsWith(".tla");
     }
 
     /** Returns whether this may be meant for a finding. Only a complete search knows which guard keeps a step from being taken. */
-    boolean fits(Exercise.Gap gap) {
+    public boolean fits(Exercise.Gap gap) {
         return gap.finding().kind() == kind && gap.subject().equals(subject) && (part.isEmpty() || quotes(gap));
     }
 
