@@ -53,7 +53,7 @@ import picocli.CommandLine.Spec;
         description = "Prove safety, refinement and liveness, for any number of processes.",
         footer = {"", "X_proof.tla beside X.tla extends X, defines Invariant as a conjunction, and states theorems: Spec => []P, "
                 + "Spec => [][A]_v, a refinement Spec => Other!Spec, or liveness such as FairSpec => Live. For that, define Live_Rank "
-                + "as what remains to be done.", "",
+                + "as what remains to be done. Each fair action must be a step of Next.", "",
             "A theorem with steps, DEF or OBVIOUS is checked as it is written. The others are proved automatically. Both kinds may "
                 + "cite any earlier theorem after BY. Proved obligations are cached; the module is read and translated each time."})
 final class ProveCommand implements Callable<Integer> {

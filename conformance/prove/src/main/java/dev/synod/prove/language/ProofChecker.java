@@ -111,8 +111,9 @@ public final class ProofChecker {
             Consumer<CheckedLeaf> leaves, Consumer<Judgement> obligations, Consumer<InductionResult> inductions) {
         Prover prover = automatic.orElseGet(settings::prover);
         ProofReader.Read read = ProofReader.read(module, library);
+        FairnessCheck fairness = new FairnessCheck(module, library, read, settings);
         if (ProofMethod.isOneInduction(read.resolved(), Obligations.invariant(prover))) {
-            inductions.accept(Obligations.prove(prover, module, library, obligations));
+            inductions.accept(fairness.added(Obligations.prove(prover, module, library, obligations), obligations));
             return Optional.empty();
         }
         ExecutorService pool = Search.pool();
@@ -122,7 +123,7 @@ public final class ProofChecker {
             if (edited) {
                 run.root().endAtAForgottenDefinition();
             }
-            CheckedProof theorems = run.check();
+            CheckedProof theorems = fairness.added(run.check(), session, leaves);
             run.inductions().forEach(inductions);
             return Optional.of(theorems);
         } finally {

@@ -1,0 +1,80 @@
+package dev.synod.prove.ranks;
+
+import dev.synod.engine.vacuity.FairAction;
+import dev.synod.prove.instance.SafetyClaim;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The claim that a fair action of a liveness theorem is a step of the theorem's next-state relation.
+ *
+ * @param box    the relation, as {@code [Next]_v}
+ * @param safety the theorem's hypotheses that say which states are reachable
+ */
+@NullMarked
+record FairStepClaim(FairAction fair, Expr box, List<Expr> safety) {
+    /** Returns those of a module's own theorems, or else of its lemmas, which often leave names unbounded. */
+    static List<FairStepClaim> of(ResolvedSpec spec) {
+        List<Step> own = spec.statements().stream()
+                .filter(step -> step.claim() instanceof Step.Assert && step.position().module().equals(spec.name()))
+                .toList();
+        List<FairStepClaim> claims =
+                of(own.stream().filter(step -> !spec.text(step.position()).startsWith("LEMMA")).toList());
+        return claims.isEmpty() ? of(own) : claims;
+    }
+
+    static List<FairStepClaim> of(List<Step> theorems) {
+        List<FairStepClaim> claims = new ArrayList<>();
+        theorems.stream().flatMap(theorem -> TheoremProof.parts(theorem).stream()).filter(part -> !part.isSafety())
+                .flatMap(FairStepClaim::of).forEach(claim -> {
+                    if (claims.stream().noneMatch(known -> Exprs.same(known.formula(), claim.formula())
+                            && Exprs.same(Tla.and(known.safety), Tla.and(claim.safety)))) {
+                        claims.add(claim);
+                    }
+                });
+        return claims;
+    }
+
+    private static Stream<FairStepClaim> of(TheoremPart part) {
+        List<Expr> safety =
+                TheoremPart.safety(part.hypotheses()).stream().filter(each -> Exprs.free(each).isEmpty()).toList();
+        // The relation is the first of those that assign the most variables. The others only restrict its steps.
+        Optional<Expr> relation = Tla.boxed(safety).filter(each -> each.is(Builtin.BOX_ACTION)).reduce((first, other) ->
+                FairAction.assignsAllOf(first.parts().get(0), other.parts().get(0)) ? first : other);
+        return relation.stream().flatMap(box -> FairAction.in(part.statement(), false, box.parts().get(0)).stream()
+                .map(fair -> new FairStepClaim(fair, box, safety)));
+    }
+
+    Expr next() {
+        return box.parts().get(0);
+    }
+
+    /** Returns the steps of the fair action that the box does not allow as stuttering. */
+    Expr steps() {
+        return Tla.and(fair.steps(), Tla.not(Tla.op(Builtin.UNCHANGED, box.parts().get(1))));
+    }
+
+    Expr formula() {
+        return Tla.implies(steps(), next());
+    }
+
+    /** Returns the invariants that proof modules state of these behaviours, and that of the automatic proofs. */
+    List<Expr> invariants(ResolvedSpec spec, String automatic) {
+        Stream<Expr> stated = SafetyClaim.of(spec).stream()
+                .filter(claim -> claim.position().module().equals(spec.name())
+                        || claim.position().module().endsWith("_proof"))
+                .filter(claim -> TheoremPart.assumed(List.of(claim.behaviour())).stream().allMatch(part ->
+                        part.isFairness() || safety.stream().anyMatch(each -> Exprs.same(each, part.formula()))))
+                .flatMap(claim -> claim.properties().stream());
+        return Stream.concat(stated, spec.definition(automatic).filter(named -> named.arity() == 0).map(Exprs::name)
+                .stream()).toList();
+    }
+}

@@ -1,0 +1,124 @@
+package dev.synod.prove.ranks;
+
+import dev.synod.engine.State;
+import dev.synod.engine.vacuity.FairAction.MissingStep;
+import dev.synod.engine.value.ValueText;
+import dev.synod.prove.instance.FiniteInstance;
+import dev.synod.prove.instance.Instances;
+import dev.synod.prove.instance.Sample;
+import dev.synod.prove.instance.SampledStates;
+import dev.synod.prove.logic.Deadline;
+import dev.synod.prove.solver.ProofCache;
+import dev.synod.spec.analysis.Acceptance;
+import dev.synod.spec.analysis.Exercise.Gap;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Severity;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.ResolvedSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides the {@link FairStepClaim}s of a module whose theorems are proved. The kernel proves a claim, and only a step
+ * from a reachable state refutes it.
+ */
+@NullMarked
+public final class FairStepProofs {
+    /** The search for a step does not depend on the time limit, so that a short limit hides no refutation. */
+    private static final Duration SAMPLING = Duration.ofSeconds(10);
+
+    private final ResolvedSpec spec;
+    private final Path module;
+    private final List<Path> library;
+    private final Duration limit;
+    private final Map<List<Expr>, List<Sample>> reached = new HashMap<>();
+    private final FairStepLeaves leaves;
+
+    /** Takes the time for one leaf. */
+    public FairStepProofs(ResolvedSpec spec, Path module, List<Path> library, Duration limit) {
+        this.spec = spec;
+        this.module = module;
+        this.library = library;
+        this.limit = limit;
+        leaves = new FairStepLeaves(spec);
+    }
+
+    /**
+     * Returns an error for the first refuted claim, and else a warning for each open one and a note for each accepted.
+     *
+     * @param cache gives the entry for a statement about the module, if there is a cache
+     */
+    public List<Finding> findings(Function<String, Optional<Path>> cache) {
+        List<FairStepClaim> claims = FairStepClaim.of(spec);
+        List<Finding> findings = new ArrayList<>();
+        List<Acceptance> acceptances = new ArrayList<>();
+        if (!claims.isEmpty()) {
+            spec.sources().forEach((name, lines) ->
+                    acceptances.addAll(Acceptance.in(Path.of(name + ".tla"), String.join("\n", lines), findings::add)));
+        }
+        boolean anyOpen = false;
+        for (int i = 0; i < claims.size(); i++) {
+            FairStepClaim claim = claims.get(i);
+            Gap open = claim.fair().gap(spec, "is not proved to be a step of " + Tla.text(spec, claim.next())
+                    + ", so its fairness may exclude behaviours", "Conjoin that to it, or prove a stronger invariant");
+            Optional<Acceptance> accepted = acceptances.stream().filter(each -> each.fits(open)).findFirst();
+            Optional<Path> proved = cache.apply("fair step " + i);
+            Optional<Path> tried = cache.apply("open fair step " + i + " " + limit);
+            if (accepted.isPresent()) {
+                findings.add(accepted.get().noted(open.finding()));
+            } else if (tried.filter(Files::exists).isPresent()) {
+                findings.add(advised(open));
+            } else if (proved.filter(Files::exists).isPresent() || leaves.followsBriefly(claim, limit)) {
+                proved.ifPresent(ProofCache::add);
+            } else {
+                Optional<Gap> refuted = Deadline.within(SAMPLING, () -> refutation(claim), Optional.empty());
+                if (refuted.isPresent()) {
+                    return List.of(advised(refuted.get()).as(Severity.ERROR));
+                } else if (!anyOpen && leaves.followsFromInvariants(claim, limit)) {
+                    proved.ifPresent(ProofCache::add);
+                } else {
+                    // The module gets a warning anyway, and further long attempts would only delay it.
+                    anyOpen = true;
+                    tried.filter(entry -> !Thread.currentThread().isInterrupted()).ifPresent(ProofCache::add);
+                    findings.add(advised(open));
+                }
+            }
+        }
+        return findings.stream().distinct().toList();
+    }
+
+    private static Finding advised(Gap gap) {
+        Finding found = gap.finding();
+        return Finding.of(FindingKind.FAIRNESS_OUTSIDE_NEXT, found.place(), found.message(),
+                found.remedy() + ". To accept it, write in the proof module " + Acceptance.template(gap));
+    }
+
+    private Optional<Gap> refutation(FairStepClaim claim) {
+        List<Sample> samples = reached.computeIfAbsent(claim.safety(), safety -> new SampledStates(
+                new Instances(spec, Tla.and(safety), (constant, value) -> true), List.of(),
+                instances -> instances.ofModels(module, library), SAMPLING).reached());
+        Map<FiniteInstance, Function<State, Optional<MissingStep>>> tests = new HashMap<>();
+        for (Sample sample : samples) {
+            FiniteInstance instance = sample.instance();
+            Optional<MissingStep> step = tests.computeIfAbsent(instance,
+                    key -> key.missingSteps(claim.steps(), claim.next())).apply(sample.state());
+            if (step.isPresent()) {
+                String constants = instance.constants().entrySet().stream()
+                        .map(each -> each.getKey() + " = " + ValueText.brief(each.getValue()))
+                        .collect(Collectors.joining(", "));
+                return Optional.of(claim.fair().refuted(instance.engine(), step.get(), constants));
+            }
+        }
+        return Optional.empty();
+    }
+}
