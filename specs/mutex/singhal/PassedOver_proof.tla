@@ -279,4 +279,10 @@ THEOREM BoundedPassingOver == ASSUME N > 1 PROVE CountedSpec => []PassedOverByEa
   BY Size DEF Counted, Shapes, Bounded, PassedOverByEach
 <1> QED
   BY <1>1, <1>2, <1>3, <1>4, AlwaysInv, PTL DEF CountedSpec, Spec
+
+\* Each step of Next is one of CountedNext, for some value of the counter.
+THEOREM EveryStepIsCounted ==
+  ASSUME NEW d, NEW w, NEW k, NEW t, NEW c, Next, mode' = d, wanting' = w, number' = k, token' = t, chan' = c
+  PROVE  ENABLED (mode' = d /\ wanting' = w /\ number' = k /\ token' = t /\ chan' = c /\ CountedNext)
+  BY ExpandENABLED DEF Next, CountedNext, PassedOverBy, Request, ReceiveRequest, ReceiveToken, Enter, Exit
 =============================================================================

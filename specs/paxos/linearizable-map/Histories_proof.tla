@@ -384,4 +384,11 @@ THEOREM AlwaysLinearizable == HistorySpec => []Linearizable
   BY OrderExplains
 <1> QED
   BY <1>1, <1>2, <1>3, <1>4, PTL DEF HistorySpec
+
+\* Each step of Next is one of HistoryNext, for some values of the history variables.
+THEOREM EveryStepHasAHistory ==
+  ASSUME NEW m, NEW w, NEW a, NEW o, Next, map' = m, waiting' = w, answers' = a, orphans' = o
+  PROVE  ENABLED (map' = m /\ waiting' = w /\ answers' = a /\ orphans' = o /\ HistoryNext)
+  BY ExpandENABLED DEF Next, HistoryNext, Invoking, Responding, GivingUp, Linearizing, Adopting, Invoke, Respond,
+       GiveUp, Linearize, LinearizeOrphan, Told, Begins, Finishes, TakesEffect, effects
 =============================================================================

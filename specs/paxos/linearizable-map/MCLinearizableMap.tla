@@ -35,19 +35,24 @@ Told(event) == history' = Append(history, event)
 
 MCInit == Init /\ history = <<>>
 
+\* The history has the steps that begin or end a call.
+IsSeen(c, k) == InProgress(c, k) # InProgress(c, k)'
+
+\* The event of such a step, within the bounds of the model.
+Tells(c, k) ==
+  IF InProgress(c, k)
+  THEN \/ \E answer \in Answer :
+            /\ Respond(c, k, answer)
+            /\ Told([kind |-> "Respond", c |-> c, k |-> k, answer |-> answer])
+       \/ Told([kind |-> "GiveUp", c |-> c, k |-> k])
+  ELSE /\ Cardinality(Events("Invoke")) < MaxCalls
+       /\ waiting'[k][c] \in Called
+       /\ Told([kind |-> "Invoke", c |-> c, k |-> k, op |-> waiting'[k][c]])
+
 MCNext ==
-  \E k \in Key :
-    \/ \E c \in Client :
-         \/ \E op \in Called :
-              /\ Cardinality(Events("Invoke")) < MaxCalls
-              /\ Invoke(c, k, op)
-              /\ Told([kind |-> "Invoke", c |-> c, k |-> k, op |-> op])
-         \/ \E answer \in Answer :
-              /\ Respond(c, k, answer)
-              /\ Told([kind |-> "Respond", c |-> c, k |-> k, answer |-> answer])
-         \/ GiveUp(c, k) /\ Told([kind |-> "GiveUp", c |-> c, k |-> k])
-    \/ \E c \in DOMAIN waiting[k] : Linearize(c, k) /\ UNCHANGED history
-    \/ \E op \in BagToSet(orphans[k]) : LinearizeOrphan(k, op) /\ UNCHANGED history
+  /\ Next
+  /\ LET seen == {x \in Client \X Key : IsSeen(x[1], x[2])}
+     IN  IF seen = {} THEN UNCHANGED history ELSE \E x \in seen : Tells(x[1], x[2])
 
 MCSpec == MCInit /\ [][MCNext]_<<vars, history>>
 

@@ -151,4 +151,10 @@ THEOREM TheCutIsConsistent == CountingSpec => []ConsistentCut
   BY DEF Inv, Types, Separates, Owed, ConsistentCut, Into
 <1> QED
   BY <1>1, <1>2, <1>3, <1>4, PTL DEF CountingSpec
+
+\* Each step of Next is one of CountingNext, for some values of the counters.
+THEOREM EveryStepIsCounted ==
+  ASSUME NEW b, NEW s, NEW o, NEW r, NEW c, Next, balance' = b, saved' = s, open' = o, recorded' = r, chan' = c
+  PROVE  ENABLED (balance' = b /\ saved' = s /\ open' = o /\ recorded' = r /\ chan' = c /\ CountingNext)
+  BY ExpandENABLED DEF Next, CountingNext, SendTransfer, ReceiveTransfer, ReceiveMarker, Record
 =============================================================================

@@ -429,4 +429,10 @@ THEOREM SnapshotMightHaveBeen == LoggingSpec => []MightHaveBeen
     BY <2>2 DEF Inv, Explained, Reordered, MightHaveBeen
 <1> QED
   BY <1>1, <1>2, <1>3, <1>4, PTL DEF LoggingSpec
+
+\* Each step of Next is one of LoggingNext, for some values of the logs.
+THEOREM EveryStepIsLogged ==
+  ASSUME NEW b, NEW s, NEW o, NEW r, NEW c, Next, balance' = b, saved' = s, open' = o, recorded' = r, chan' = c
+  PROVE  ENABLED (balance' = b /\ saved' = s /\ open' = o /\ recorded' = r /\ chan' = c /\ LoggingNext)
+  BY ExpandENABLED DEF Next, LoggingNext, SendTransfer, ReceiveTransfer, ReceiveMarker, Record, Logs, Global, Way
 =============================================================================
