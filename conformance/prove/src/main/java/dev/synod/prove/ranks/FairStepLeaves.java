@@ -37,14 +37,14 @@ final class FairStepLeaves {
         this.spec = spec;
     }
 
-    /** Tries a claim with the shared actions folded, and then with those unfolded that the fair action uses. */
+    /** Tries a claim with the shared actions folded, and then with their own guards showing. */
     boolean followsBriefly(FairStepClaim claim, Duration limit) {
         try {
             Term steps = translation().terms().of(claim.steps());
             Set<Name> outer = between(steps, translation().terms().of(claim.next()));
-            Set<Name> own = Leaf.reached(List.of(steps), FairStepLeaves::isAction);
             Predicate<Name> outerAndSets = name -> outer.contains(name) || !isAction(name);
-            return Stream.of(outerAndSets, outerAndSets.or(own::contains))
+            Set<Name> shared = called(Leaf.expand(steps, outer::contains));
+            return Stream.of(outerAndSets, outerAndSets.or(shared::contains))
                     .anyMatch(unfolded -> follows(claim.formula(), unfolded, limit.dividedBy(BRIEFLY)));
         } catch (UnsupportedException e) {
             return false;
@@ -82,16 +82,21 @@ final class FairStepLeaves {
     private static Set<Name> between(Term steps, Term next) {
         Set<Name> ofNext = Leaf.reached(List.of(next), FairStepLeaves::isAction);
         Set<Name> unfolded = Leaf.reached(List.of(steps), name -> isAction(name) && !ofNext.contains(name));
-        Set<Name> shared = new HashSet<>();
-        Leaf.expand(steps, unfolded::contains).visit(part -> {
-            if (part.is(Op.CALL) && ofNext.contains(part.name())) {
-                shared.add(part.name());
-            }
-        });
+        Set<Name> shared = called(Leaf.expand(steps, unfolded::contains));
         ofNext.stream().filter(name -> !shared.contains(name) && !Collections.disjoint(shared,
                 Leaf.reached(Stream.ofNullable(name.rightHandSide()).toList(), FairStepLeaves::isAction)))
                 .forEach(unfolded::add);
         return unfolded;
+    }
+
+    private static Set<Name> called(Term formula) {
+        Set<Name> actions = new HashSet<>();
+        formula.visit(part -> {
+            if (part.is(Op.CALL) && isAction(part.name())) {
+                actions.add(part.name());
+            }
+        });
+        return actions;
     }
 
     private static boolean isPlain(Name name) {
