@@ -3,6 +3,7 @@ package dev.synod.prove.ranks;
 import dev.synod.engine.vacuity.FairAction;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.spec.Builtin;
+import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -45,12 +46,21 @@ record FairStepClaim(FairAction fair, Expr box, List<Expr> safety) {
 
     private static Stream<FairStepClaim> of(TheoremPart part) {
         List<Expr> safety =
-                TheoremPart.safety(part.hypotheses()).stream().filter(each -> Exprs.free(each).isEmpty()).toList();
+                TheoremPart.safety(hypotheses(part)).stream().filter(each -> Exprs.free(each).isEmpty()).toList();
         // The relation is the first of those that assign the most variables. The others only restrict its steps.
         Optional<Expr> relation = Tla.boxed(safety).filter(each -> each.is(Builtin.BOX_ACTION)).reduce((first, other) ->
                 FairAction.assignsAllOf(first.parts().get(0), other.parts().get(0)) ? first : other);
         return relation.stream().flatMap(box -> FairAction.in(part.statement(), false, box.parts().get(0)).stream()
                 .map(fair -> new FairStepClaim(fair, box, safety)));
+    }
+
+    /** A part ends at a quantifier without a set. Below one, the hypotheses of its first liveness part count. */
+    private static List<Expr> hypotheses(TheoremPart part) {
+        if (!(part.formula() instanceof Expr.Bind all && all.binder() == Binder.FOR_ALL)) {
+            return part.hypotheses();
+        }
+        return TheoremPart.of(Tla.implies(Tla.and(part.hypotheses()), all.body()), List.of()).stream()
+                .filter(inner -> !inner.isSafety()).findFirst().map(FairStepClaim::hypotheses).orElse(List.of());
     }
 
     Expr next() {

@@ -90,6 +90,7 @@ class FairStepProofsTest {
             THEOREM Spec => (WF_vars(Up \\/ Reset) => Goal) ; ERROR
             THEOREM ASSUME NEW k \\in Nat, Spec, WF_vars(Set(k - 1)) PROVE Goal ; ERROR
             THEOREM ASSUME NEW k \\in Nat, k > 0 PROVE Spec /\\ WF_vars(Set(k - 1)) => Goal ;
+            THEOREM ASSUME NEW k PROVE Spec /\\ WF_vars(Reset) => Goal ; WARNING
             LEMMA Spec /\\ WF_vars(Reset) => Goal ; ERROR
             THEOREM Spec /\\ WF_vars(Reset) => [](x >= 0) ;
             THEOREM Spec /\\ WF_vars(Up) => WF_vars(Reset) ;

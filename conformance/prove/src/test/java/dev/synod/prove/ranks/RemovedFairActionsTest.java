@@ -11,13 +11,16 @@ import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.Symbol;
 import dev.synod.spec.sany.ProofReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +32,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Removes a fair action of each proved progress claim from the next-state relation. The theorems may stay true, so the
- * check of the fair actions must notice it alone.
+ * check of the fair actions must notice it alone: by a refutation, or by a warning where it samples no state that
+ * enables the action. The unchanged module has neither.
  */
 @Tag("deep")
 class RemovedFairActionsTest {
@@ -46,17 +50,19 @@ class RemovedFairActionsTest {
 
     @ParameterizedTest
     @MethodSource("claims")
-    void theRemovalIsRefuted(ProvedClaim claim) throws IOException {
+    void theRemovalIsNoticed(ProvedClaim claim) throws IOException {
         for (Cited cited : claim.theorems()) {
             for (FairStepClaim fair : FairStepClaim.of(List.of(cited.theorem()))) {
                 List<Expr> uses = uses(fair);
                 if (!uses.isEmpty()) {
+                    assertThat(new FairStepProofs(cited.spec(), cited.module(), List.of(), Duration.ofSeconds(10))
+                            .findings(statement -> Optional.empty())).as("before the removal").isEmpty();
                     Path module = without(uses.get(0).position(), claim.folder(), cited.module());
                     List<Finding> findings = new FairStepProofs(ProofReader.read(module, List.of()).resolved(), module,
                             List.of(), Duration.ofSeconds(3)).findings(statement -> Optional.empty());
 
                     assertThat(findings).as("without %s", cited.spec().text(uses.get(0).position()))
-                            .anyMatch(found -> found.kind() == FindingKind.FAIRNESS_OUTSIDE_NEXT && found.refuses());
+                            .anyMatch(found -> found.kind() == FindingKind.FAIRNESS_OUTSIDE_NEXT);
                     return;
                 }
             }
@@ -66,7 +72,7 @@ class RemovedFairActionsTest {
 
     /** Returns where the relation calls a whole action that the fair one calls too, outside the latter's text. */
     private static List<Expr> uses(FairStepClaim claim) {
-        Set<Definition> own = new HashSet<>();
+        Set<Definition> own = new LinkedHashSet<>();
         Exprs.reach(claim.fair().action(), own, part -> { });
         List<Expr> uses = new ArrayList<>();
         Exprs.reach(claim.next(), new HashSet<>(own), part -> {
@@ -75,9 +81,10 @@ class RemovedFairActionsTest {
                 uses.add(part);
             }
         });
-        // A helper such as Send assigns fewer variables, and belongs to other actions too.
+        // The outermost comes first. A helper such as Send belongs to other actions too.
+        List<Symbol> order = List.copyOf(own);
         return uses.stream().filter(use -> uses.stream().allMatch(other -> FairAction.assignsAllOf(use, other)))
-                .toList();
+                .sorted(Comparator.comparingInt(use -> order.indexOf(((Expr.Call) use).symbol()))).toList();
     }
 
     /** Copies the family and the library with FALSE at a position, and returns the copy of a module. */
