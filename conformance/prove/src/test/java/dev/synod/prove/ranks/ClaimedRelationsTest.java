@@ -27,6 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The theorems of a claim are about the algorithm's own {@code Next}, unless the claim says that they are not. */
 class ClaimedRelationsTest {
     private static final String MATHEMATICS = "This is pure mathematics";
+    /** The complete synod and Paxos are specifications of their own, with a relation of their own. */
+    private static final Set<String> RELATIONS = Set.of("Next", "CompleteNext");
 
     @TempDir
     Path folder;
@@ -95,7 +97,7 @@ class ClaimedRelationsTest {
     }
 
     private static boolean usesNext(Expr formula) {
-        return definitions(formula).stream().anyMatch(definition -> definition.source().name().equals("Next")
+        return definitions(formula).stream().anyMatch(definition -> RELATIONS.contains(definition.source().name())
                 && !definition.position().module().endsWith("_proof"));
     }
 
