@@ -67,9 +67,28 @@ class FairStepsCommandTest {
     }
 
     @Test
-    void aNarrowedChoiceDoesNotFailAStrictCheck() throws IOException {
+    void oneMissingStepIsEnough() throws IOException {
         model("WF_x(\\E n \\in 1..3 : Go(n))", "PROPERTY Moves\n\\* synod: accept unused-action Leave: spare");
-        assertThat(check("synod", "--strict").ending(0)).contains("x' = 3", ID);
+        assertThat(check("synod", "--strict").ending(1)).contains("x' = 3", ID);
+    }
+
+    @Test
+    void anOrdinaryCheckSearchesBeyondItsFirstSample() throws IOException {
+        Files.writeString(folder.resolve("pom.xml"), "");
+        Files.writeString(folder.resolve("M.tla"), """
+                ---- MODULE M ----
+                EXTENDS Naturals
+                VARIABLES x, y
+                Up == x < 150 /\\ x' = x + 1 /\\ y' = y
+                Right == y < 150 /\\ y' = y + 1 /\\ x' = x
+                Next == Up \\/ (<<x, y>> # <<149, 3>> /\\ Right)
+                Spec == x = 0 /\\ y = 0 /\\ [][Next]_<<x, y>> /\\ WF_x(Up) /\\ WF_y(Right)
+                Done == <>(y = 150)
+                ====
+                """);
+        Files.writeString(folder.resolve("M.cfg"), "SPECIFICATION Spec CHECK_DEADLOCK FALSE PROPERTY Done");
+
+        assertThat(check("synod").ending(0)).contains("the fair action `Right`", "x = 149, y = 3", ID);
     }
 
     @Test

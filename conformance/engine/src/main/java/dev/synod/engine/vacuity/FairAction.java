@@ -1,10 +1,7 @@
 package dev.synod.engine.vacuity;
 
 import dev.synod.engine.Engine;
-import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
-import dev.synod.engine.compile.Context.Item;
-import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.ValueText;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
@@ -12,16 +9,16 @@ import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
-import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,54 +26,80 @@ import org.jspecify.annotations.NullMarked;
  * An action whose fairness is assumed. If the next-state relation lacks a step of it, the assumption may exclude
  * behaviours that nothing else excludes, and even all of them.
  *
- * @param action as it is written under WF or SF
- * @param steps  a closed formula: its steps that change the subscript, for any values of the names bound around it
+ * @param action  as it is written under WF or SF
+ * @param steps   a closed formula: its steps that change the subscript, for any values of the names bound around it
+ * @param next    the relation that must have these steps
+ * @param evident whether each disjunct of the action is written as one of the relation
  */
 @NullMarked
-public record FairAction(Expr action, Expr steps) {
-    /** A step of a fair action that the next-state relation lacks. */
-    public record MissingStep(State from, State to) {
-    }
-
+public record FairAction(Expr action, Expr steps, Expr next, boolean evident) {
     /**
-     * Returns the fair actions of a formula that assign all variables which a next-state relation does. Any other
-     * is a condition on steps, and is not meant to imply the relation.
+     * Returns the fair actions of a formula that determine the next state. Any other is a condition on steps, and is
+     * not meant to imply the relation.
      *
      * @param assumed whether the formula is assumed. If it is claimed, the fairness in its hypotheses counts
      */
-    public static List<FairAction> in(Expr formula, boolean assumed, Expr next) {
+    public static List<FairAction> in(ResolvedSpec spec, Expr formula, boolean assumed, Expr next) {
         List<FairAction> found = new ArrayList<>();
-        collect(formula, assumed, Surroundings.NONE, found);
-        return found.stream().filter(fair -> assignsAllOf(fair.action, next)).toList();
+        collect(formula, assumed, Surroundings.NONE, (fairness, around) -> {
+            Expr action = fairness.parts().get(1);
+            Set<Position> own = UnusedActions.assigned(action, true);
+            List<Expr> step = new ArrayList<>(List.of(action));
+            // The relation does not read the other variables, but a subscript may.
+            spec.variables().stream().filter(variable -> !own.contains(variable.position()))
+                    .forEach(variable -> step.add(Logic.op(Builtin.UNCHANGED, Exprs.name(variable))));
+            step.add(Logic.not(Logic.op(Builtin.UNCHANGED, fairness.parts().get(0))));
+            relationOver(own, next).ifPresent(relation -> found.add(new FairAction(action,
+                    around.reached(Logic.and(step)), relation, isDisjunct(around.reached(action), relation))));
+        });
+        return found;
     }
 
     /** Returns whether an action assigns all variables that another one does. */
     public static boolean assignsAllOf(Expr action, Expr other) {
-        return UnusedActions.assigned(action).containsAll(UnusedActions.assigned(other));
+        return UnusedActions.assigned(action, false).containsAll(UnusedActions.assigned(other, false));
     }
 
-    private static void collect(Expr formula, boolean assumed, Surroundings around, List<FairAction> found) {
-        if (formula.level() != Level.TEMPORAL) {
+    /** Returns a relation that assigns only some variables; of {@code Next /\ history' = e}, that may be Next. */
+    private static Optional<Expr> relationOver(Set<Position> variables, Expr next) {
+        if (variables.isEmpty() || variables.containsAll(UnusedActions.assigned(next, false))) {
+            return Optional.of(next).filter(whole -> !variables.isEmpty());
+        }
+        Expr body = Logic.unfolded(next);
+        return Logic.operands(body, Builtin.AND).stream()
+                .filter(part -> Logic.callee(part) != null && UnusedActions.assigned(part, false).containsAll(variables))
+                .flatMap(part -> relationOver(variables, part).stream()).findFirst();
+    }
+
+    private static boolean isDisjunct(Expr action, Expr relation) {
+        List<Expr> allowed = disjuncts(relation, Surroundings.NONE).toList();
+        return disjuncts(action, Surroundings.NONE)
+                .allMatch(own -> allowed.stream().anyMatch(other -> Exprs.same(own, other)));
+    }
+
+    private static Stream<Expr> disjuncts(Expr action, Surroundings around) {
+        Expr body = Logic.unfolded(action);
+        if (body instanceof Expr.Bind some && some.binder() == Binder.EXISTS) {
+            return disjuncts(some.body(), around.over(some));
+        }
+        return body.is(Builtin.OR) ? body.parts().stream().flatMap(part -> disjuncts(part, around))
+                : Stream.of(around.reached(body));
+    }
+
+    private static void collect(Expr written, boolean assumed, Surroundings around,
+            BiConsumer<Expr, Surroundings> found) {
+        if (written.level() != Level.TEMPORAL) {
             return;
         }
+        Expr formula = Logic.unfolded(written);
         List<Expr> parts = formula.parts();
-        Definition callee = Logic.callee(formula);
-        if (formula.is(Builtin.WEAK_FAIRNESS) || formula.is(Builtin.STRONG_FAIRNESS)) {
-            Expr changing = Logic.op(Builtin.AND, parts.get(1), Logic.not(Logic.op(Builtin.UNCHANGED, parts.get(0))));
-            if (assumed) {
-                found.add(new FairAction(parts.get(1), around.reached(changing)));
-            }
-        } else if (callee != null) {
-            collect(Exprs.unfold(callee, parts), assumed, around, found);
+        if (assumed && (formula.is(Builtin.WEAK_FAIRNESS) || formula.is(Builtin.STRONG_FAIRNESS))) {
+            found.accept(formula, around);
         } else if (formula instanceof Expr.Let let) {
             collect(let.body(), assumed, around.in(let), found);
         } else if (formula instanceof Expr.Bind bind
                 && (bind.binder() == Binder.FOR_ALL || bind.binder() == Binder.EXISTS)) {
-            Surroundings inside = around;
-            for (Expr.Range range : bind.ranges()) {
-                inside = inside.over(range);
-            }
-            collect(bind.body(), assumed, inside, found);
+            collect(bind.body(), assumed, around.over(bind), found);
         } else if (formula.is(Builtin.IMPLIES)) {
             collect(parts.get(0), !assumed, around, found);
             collect(parts.get(1), assumed, given(around, parts.subList(0, 1)), found);
@@ -111,32 +134,19 @@ public record FairAction(Expr action, Expr steps) {
         return inside;
     }
 
-    /** Returns a complete successor by some steps that is not allowed. An error leaves the state untested. */
-    public static Optional<MissingStep> missing(Item steps, Evaluator evaluator, State from, Predicate<State> allowed) {
-        List<State> successors = new ArrayList<>();
-        try {
-            evaluator.nextStates(List.of(steps), from, evaluator.engine().unknown(), to -> !successors.add(to));
-            List<State> lacking = successors.stream().filter(to -> to.isComplete() && !allowed.test(to)).toList();
-            return lacking.stream().findFirst().map(to -> new MissingStep(from, to));
-        } catch (EvalException e) {
-            return Optional.empty();
-        }
-    }
-
-    /** Returns the finding about a step from a reachable state. */
-    public Exercise.Gap refuted(Engine engine, MissingStep step, String constants) {
-        List<String> before = new ArrayList<>(constants.isEmpty() ? List.of() : List.of(constants));
+    /** Returns the finding about a step from a reachable state, given the constants that are worth showing. */
+    public Exercise.Gap refuted(Engine engine, List<String> constants, State from, State to) {
+        List<String> before = new ArrayList<>(constants);
         List<String> after = new ArrayList<>();
         engine.variables().forEach(variable -> {
-            before.add(variable.name() + " = " + ValueText.brief(step.from().get(variable)));
-            if (!step.from().get(variable).equals(step.to().get(variable))) {
-                after.add(variable.name() + "' = " + ValueText.brief(step.to().get(variable)));
+            before.add(variable.name() + " = " + ValueText.brief(from.get(variable)));
+            if (!from.get(variable).equals(to.get(variable))) {
+                after.add(variable.name() + "' = " + ValueText.brief(to.get(variable)));
             }
         });
-        return gap(engine.spec(), "has a step that the next-state relation"
-                + " lacks, so its fairness may exclude behaviours: " + String.join(", ", after)
-                + ", from the reachable state with " + String.join(", ", before),
-                "Add the action to the next-state relation, or conjoin that to it");
+        return gap(engine.spec(), "has a step that the next-state relation lacks, so its fairness may exclude"
+                + " behaviours: " + String.join(", ", after) + ", from the reachable state with "
+                + String.join(", ", before), "Add the action to the next-state relation, or conjoin that to it");
     }
 
     /** Returns a finding about this action, by which an acceptance can name it. */

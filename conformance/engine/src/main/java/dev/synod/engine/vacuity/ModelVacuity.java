@@ -65,7 +65,7 @@ public final class ModelVacuity implements VacuityAnalysis {
     private final Map<String, Set<String>> properties = new HashMap<>();
     private final Witnesses witnesses;
     private final Falsification falsification;
-    private final FairStepSearch fairSteps;
+    private final FairPoints fairness;
     /** Many models may wait for a longer search. If memory is short, that begins again. */
     private SoftReference<Exploration> explored = new SoftReference<>(null);
     /** Why the states cannot be searched. */
@@ -119,7 +119,7 @@ public final class ModelVacuity implements VacuityAnalysis {
             model.constraints().forEach(constraint -> cuts.add(cut(constraint, Probe.Mode.STATE, root)));
             model.actionConstraints().forEach(constraint -> cuts.add(cut(constraint, Probe.Mode.STEP, root)));
         }
-        fairSteps = new FairStepSearch(model, configuration);
+        fairness = new FairPoints(model, configuration, root);
         witnesses = new Witnesses(model, root, allPoints().toList());
     }
 
@@ -159,7 +159,7 @@ public final class ModelVacuity implements VacuityAnalysis {
     }
 
     private Stream<Point> allPoints() {
-        return Stream.of(points, cuts, change).flatMap(List::stream);
+        return Stream.of(points, cuts, change, fairness.points).flatMap(List::stream);
     }
 
     @Override
@@ -185,7 +185,6 @@ public final class ModelVacuity implements VacuityAnalysis {
             if (failure.isEmpty()) {
                 task.accept(exploration);
                 falsification.runBriefly(time.multipliedBy(4));
-                fairSteps.explore(time);
             }
         } catch (EvalException | LimitException e) {
             fail(e);
@@ -210,9 +209,6 @@ public final class ModelVacuity implements VacuityAnalysis {
                 stopped = refutation.decide(allPoints().filter(point -> !exercised.contains(point.key) && wanted.test(point.key))
                         .flatMap(Point::withEnclosing).distinct().toList());
                 falsification.run(resources.time());
-                if (fairSteps.isPending() && wanted.test(Exercise.FAIR_STEPS)) {
-                    fairSteps.search(reductions, resources);
-                }
             }
         } catch (EvalException | LimitException e) {
             fail(e);
@@ -274,16 +270,17 @@ public final class ModelVacuity implements VacuityAnalysis {
                     Finding.of(point.kind, Place.of(point.position), point.message.apply(new Wording(true, point.position)),
                             "Correct the initial predicate, the constants or the actions"))));
             gaps.addAll(missed());
-            gaps.addAll(fairSteps.gaps());
-            if (fairSteps.isPending() && simulationSeed.isEmpty()) {
-                pending.add(Exercise.FAIR_STEPS);
-            }
+            gaps.addAll(fairness.gaps());
             Set<Position> missed = points.stream().filter(point -> !exercised.contains(point.key)).map(point -> point.position)
                     .filter(position -> !position.equals(Position.NONE)).collect(Collectors.toSet());
             gaps.addAll(falsification.gaps(part -> missed.contains(part.position())));
             exercised.addAll(falsification.falsified());
             pending.addAll(falsification.pending());
             allPoints().filter(point -> point.isPending() && !exercised.contains(point.key)).forEach(point -> pending.add(point.key));
+            if (finished) {
+                // Neither a view nor a simulation leaves a doubt about fairness that the check itself does not have.
+                fairness.points.forEach(point -> pending.remove(point.key));
+            }
         }
         failure.or(witnesses::problem).or(() -> stopped).ifPresent(why -> gaps.add(Exercise.Gap.undecided(source.spec.name(), why)));
         return new Exercise(gaps.stream().distinct().toList(), exercised, pending, unexamined(exercised), properties,
@@ -312,7 +309,7 @@ public final class ModelVacuity implements VacuityAnalysis {
         points.stream().filter(point -> !exercised.contains(point.key) && !point.isOutermostGap())
                 .forEach(point -> names.add(source.owner(point.position)));
         names.addAll(falsification.undecided());
-        names.addAll(fairSteps.unexamined());
+        fairness.unexamined().forEach(names::add);
         cuts.stream().filter(Point::isPending).forEach(cut -> names.add(source.owner(cut.position)));
         if (model.liveness().isEmpty()) {
             Stream.concat(model.constraints().stream(), model.actionConstraints().stream())

@@ -1,10 +1,12 @@
 package dev.synod.engine.vacuity;
 
+import dev.synod.engine.State;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Level;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,8 @@ final class Probe {
     /** The condition, the set or the constraints that the reason is about. */
     List<Expr> guards = List.of();
     boolean witnessed;
+    /** The state of the witness, unless that is a step. */
+    Optional<State> witness = Optional.empty();
     /** Whether a complete search has found no witness. */
     boolean refuted;
     private final @Nullable Probe parent;

@@ -166,7 +166,11 @@ final class Refutation {
     private boolean learn(SearchResult result, List<Probe> probes, Duration left) {
         int before = witnesses.found();
         switch (result.verdict()) {
-            case INITIAL, INVARIANT, STEP -> witnesses.retire(probes.get(Integer.parseInt(result.reason())));
+            case INITIAL, INVARIANT, STEP -> {
+                Probe probe = probes.get(Integer.parseInt(result.reason()));
+                probe.witness = result.behaviour().stream().reduce((earlier, later) -> later);
+                witnesses.retire(probe);
+            }
             default -> { }
         }
         witnesses.limit(left);

@@ -34,6 +34,14 @@ record Surroundings(List<Layer> layers) {
         return with(new Range(range));
     }
 
+    Surroundings over(Expr.Bind quantifier) {
+        Surroundings inside = this;
+        for (Expr.Range range : quantifier.ranges()) {
+            inside = inside.over(range);
+        }
+        return inside;
+    }
+
     Surroundings in(Expr.Let let) {
         return with(new Local(let.definitions()));
     }

@@ -61,7 +61,7 @@ final class UnusedActions {
      * form of a whole action. No checker notices a missing variable in an action that is never run.
      */
     private static boolean isWhole(Definition action, ResolvedSpec plain, Expr next) {
-        Set<Position> assigned = assigned(action.body());
+        Set<Position> assigned = assigned(action.body(), false);
         List<Definition> beside = NextRelation.actions(next).stream()
                 .filter(other -> other.position().module().equals(action.position().module())).toList();
         if (beside.isEmpty() && !action.position().module().equals(plain.name())) {
@@ -72,7 +72,8 @@ final class UnusedActions {
                 || beside.stream().anyMatch(other -> other.source().name().equals("Next"));
         return assigned.containsAll(plain.variables().stream().map(Symbol::position).toList())
                 || hasRelation && !assigned.isEmpty() && hasGuardOrFrame(action)
-                || beside.stream().anyMatch(other -> other.source().name().equals("Next") && assigned.containsAll(assigned(other.body())));
+                || beside.stream().anyMatch(other -> other.source().name().equals("Next")
+                        && assigned.containsAll(assigned(other.body(), false)));
     }
 
     private static boolean hasGuardOrFrame(Definition action) {
@@ -80,17 +81,22 @@ final class UnusedActions {
         return Logic.operands(body, Builtin.AND).stream().anyMatch(part -> part.level() == Level.STATE || part.is(Builtin.UNCHANGED));
     }
 
-    /** Returns where the variables are declared that an action assigns or leaves unchanged. */
-    static Set<Position> assigned(Expr action) {
+    /** Returns where the variables are declared that an action assigns or leaves unchanged, in some or in all branches. */
+    static Set<Position> assigned(Expr action, boolean inAll) {
         Expr expr = Logic.unfolded(action);
         Set<Position> found = new HashSet<>();
         if (expr.is(Builtin.UNCHANGED) || (expr.is(Builtin.EQUAL) || expr.is(Builtin.IN)) && expr.parts().get(0).is(Builtin.PRIME)) {
             Exprs.declared(expr.parts().get(0)).forEach(variable -> found.add(variable.position()));
         } else if (expr instanceof Expr.Let let) {
-            return assigned(let.body());
+            return assigned(let.body(), inAll);
         } else if (expr.is(Builtin.AND) || expr.is(Builtin.OR) || !Logic.arms(expr).isEmpty()
                 || expr instanceof Expr.Bind bind && bind.binder() == Binder.EXISTS) {
-            expr.parts().stream().filter(part -> part.level() == Level.ACTION).forEach(part -> found.addAll(assigned(part)));
+            List<Set<Position>> ofParts = expr.parts().stream().filter(part -> part.level() == Level.ACTION)
+                    .map(part -> assigned(part, inAll)).toList();
+            ofParts.forEach(found::addAll);
+            if (inAll && (expr.is(Builtin.OR) || !Logic.arms(expr).isEmpty())) {
+                ofParts.forEach(found::retainAll);
+            }
         }
         return found;
     }

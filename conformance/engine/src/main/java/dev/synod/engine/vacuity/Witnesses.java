@@ -27,11 +27,6 @@ final class Witnesses {
     /** A state with the length of the behaviour that reached it. */
     record Node(State state, int level) { }
 
-    /** Receives each expanded state with all its successors. */
-    interface Observer {
-        void expanded(Evaluator evaluator, State state, List<State> successors);
-    }
-
     private final Model model;
     private final Evaluator evaluator;
     private final ModelEvaluator steps;
@@ -40,7 +35,6 @@ final class Witnesses {
     private final List<Point> open;
     private final List<Probe> active = new ArrayList<>();
     private Optional<String> problem = Optional.empty();
-    private Optional<Observer> observer = Optional.empty();
     private int found;
     private int foundAtPruning;
     private long expansions;
@@ -94,13 +88,8 @@ final class Witnesses {
         return active.contains(probe);
     }
 
-    /** Sets an observer, for which the search goes on when every probe has a witness. */
-    void observe(Observer each) {
-        observer = Optional.of(each);
-    }
-
     boolean isDone() {
-        return active.isEmpty() && observer.isEmpty();
+        return active.isEmpty();
     }
 
     /** Returns how many states had been expanded when the last witness was found. */
@@ -146,7 +135,6 @@ final class Witnesses {
             prune();
         }
         test(node, successors);
-        observer.ifPresent(each -> each.expanded(evaluator, node.state(), successors));
         List<Node> kept = new ArrayList<>();
         for (State to : successors) {
             Node next = new Node(to, node.level() + 1);
@@ -178,6 +166,7 @@ final class Witnesses {
         int at = 0;
         while (at < active.size()) {
             if (isWitness(active.get(at), node, successors)) {
+                active.get(at).witness = Optional.of(node.state());
                 retire(active.get(at));
             } else {
                 at++;

@@ -34,6 +34,7 @@ public final class FalseLiveness {
     private static final List<Integer> SIZES = List.of(2, 3, 1);
     private static final List<Integer> STATES = List.of(200, 5000);
     private static final int SHOWN_STEPS = 30;
+    private static final String REFUTED = "The theorem is false, so no change to the proof can help. This behaviour violates it";
 
     private final ResolvedSpec spec;
     private final LivenessClaim claim;
@@ -65,6 +66,11 @@ public final class FalseLiveness {
                     .anyMatch(instance -> !searched.contains(instance.constants()) && search(instance, searched, lines)), false);
         }
         return lines;
+    }
+
+    /** Returns whether some lines include such a report. */
+    public static boolean refutes(List<String> lines) {
+        return lines.stream().anyMatch(line -> line.startsWith(REFUTED));
     }
 
     private boolean search(FiniteInstance instance, Set<Map<String, Value>> searched, List<String> lines) {
@@ -112,7 +118,7 @@ public final class FalseLiveness {
         List<State> states = lasso.states();
         int last = states.size() - 1;
         List<String> lines = new ArrayList<>();
-        lines.add("The theorem is false, so no change to the proof can help. This behaviour violates it (seed " + Walks.SEED + "):");
+        lines.add(REFUTED + " (seed " + Walks.SEED + "):");
         lines.add("  initially " + new Sample(instance, states.get(0)).describe());
         int first = Math.max(1, Math.min(lasso.loop(), last - SHOWN_STEPS));
         if (first > 1) {

@@ -15,8 +15,6 @@ import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.model.PlainValues;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.model.Transition;
-import dev.synod.engine.vacuity.FairAction;
-import dev.synod.engine.vacuity.FairAction.MissingStep;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
@@ -294,16 +292,18 @@ public final class FiniteInstance {
                 .filter(next -> isComparable(state, next)).toList();
     }
 
-    /** Returns a test of states for a step of an action that a relation lacks. Only the action is narrowed. */
-    public Function<State, Optional<MissingStep>> missingSteps(Expr action, Expr relation) {
-        Item steps = bounded(action, engine.top());
+    /** Returns a search for a successor by an action that is certainly none by a relation. Only the action is narrowed. */
+    public Function<State, Optional<State>> successorOutside(Expr action, Expr relation) {
+        List<Item> steps = List.of(bounded(action, engine.top()));
         Model whole = Model.of(engine, Behaviour.of(engine, relation, relation));
         ModelEvaluator next = new ModelEvaluator(whole, evaluator);
-        return from -> Objects.requireNonNullElse(attempt(() -> FairAction.missing(steps, evaluator, from, to -> {
+        return from -> states(sink -> next.successors(steps, from, sink)).stream().filter(to -> {
             List<Transition> found = new ArrayList<>();
-            whole.actions().plans().forEach(plan -> next.transitions(from, plan, null, Map.of(), to, found::add));
-            return !found.isEmpty();
-        })), Optional.empty());
+            return Boolean.TRUE.equals(attempt(() -> {
+                whole.actions().plans().forEach(plan -> next.transitions(from, plan, null, Map.of(), to, found::add));
+                return found.isEmpty();
+            }));
+        }).findFirst();
     }
 
     /** Returns whether the engine can tell which variables a step changes. It cannot compare two infinite sets. */

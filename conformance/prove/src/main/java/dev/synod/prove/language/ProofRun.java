@@ -302,7 +302,9 @@ final class ProofRun {
                 if (!violation.isEmpty()) {
                     story.removeAll(List.of(Diagnosis.MORE_TIME, Diagnosis.MORE_STEPS));
                 }
-                leaf = leaf.withStory(story);
+                // Some leaf of a false theorem is wrong. The one that shows the behaviour stands for it.
+                boolean refuted = leaf.standing() == Standing.OPEN && FalseLiveness.refutes(story);
+                leaf = new CheckedLeaf(leaf.theorem(), leaf.step(), leaf.place(), refuted ? Standing.WRONG : leaf.standing(), story);
             }
             leaves.add(leaf);
             if (module.equals(root)) {

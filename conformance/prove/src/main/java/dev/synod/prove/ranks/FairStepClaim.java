@@ -17,25 +17,25 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The claim that a fair action of a liveness theorem is a step of the theorem's next-state relation.
  *
- * @param box    the relation, as {@code [Next]_v}
- * @param safety the theorem's hypotheses that say which states are reachable
+ * @param subscript the v of {@code [][Next]_v}
+ * @param safety    the theorem's hypotheses that say which states are reachable
  */
 @NullMarked
-record FairStepClaim(FairAction fair, Expr box, List<Expr> safety) {
+record FairStepClaim(FairAction fair, Expr subscript, List<Expr> safety) {
     /** Returns those of a module's own theorems, or else of its lemmas, which often leave names unbounded. */
     static List<FairStepClaim> of(ResolvedSpec spec) {
         List<Step> own = spec.statements().stream()
                 .filter(step -> step.claim() instanceof Step.Assert && step.position().module().equals(spec.name()))
                 .toList();
         List<FairStepClaim> claims =
-                of(own.stream().filter(step -> !spec.text(step.position()).startsWith("LEMMA")).toList());
-        return claims.isEmpty() ? of(own) : claims;
+                of(spec, own.stream().filter(step -> !spec.text(step.position()).startsWith("LEMMA")).toList());
+        return claims.isEmpty() ? of(spec, own) : claims;
     }
 
-    static List<FairStepClaim> of(List<Step> theorems) {
+    static List<FairStepClaim> of(ResolvedSpec spec, List<Step> theorems) {
         List<FairStepClaim> claims = new ArrayList<>();
         theorems.stream().flatMap(theorem -> TheoremProof.parts(theorem).stream()).filter(part -> !part.isSafety())
-                .flatMap(FairStepClaim::of).forEach(claim -> {
+                .flatMap(part -> of(spec, part)).forEach(claim -> {
                     if (claims.stream().noneMatch(known -> Exprs.same(known.formula(), claim.formula())
                             && Exprs.same(Tla.and(known.safety), Tla.and(claim.safety)))) {
                         claims.add(claim);
@@ -44,14 +44,14 @@ record FairStepClaim(FairAction fair, Expr box, List<Expr> safety) {
         return claims;
     }
 
-    private static Stream<FairStepClaim> of(TheoremPart part) {
+    private static Stream<FairStepClaim> of(ResolvedSpec spec, TheoremPart part) {
         List<Expr> safety =
                 TheoremPart.safety(hypotheses(part)).stream().filter(each -> Exprs.free(each).isEmpty()).toList();
         // The relation is the first of those that assign the most variables. The others only restrict its steps.
         Optional<Expr> relation = Tla.boxed(safety).filter(each -> each.is(Builtin.BOX_ACTION)).reduce((first, other) ->
                 FairAction.assignsAllOf(first.parts().get(0), other.parts().get(0)) ? first : other);
-        return relation.stream().flatMap(box -> FairAction.in(part.statement(), false, box.parts().get(0)).stream()
-                .map(fair -> new FairStepClaim(fair, box, safety)));
+        return relation.stream().flatMap(box -> FairAction.in(spec, part.statement(), false, box.parts().get(0))
+                .stream().map(fair -> new FairStepClaim(fair, box.parts().get(1), safety)));
     }
 
     /** A part ends at a quantifier without a set. Below one, the hypotheses of its first liveness part count. */
@@ -63,17 +63,13 @@ record FairStepClaim(FairAction fair, Expr box, List<Expr> safety) {
                 .filter(inner -> !inner.isSafety()).findFirst().map(FairStepClaim::hypotheses).orElse(List.of());
     }
 
-    Expr next() {
-        return box.parts().get(0);
-    }
-
     /** Returns the steps of the fair action that the box does not allow as stuttering. */
     Expr steps() {
-        return Tla.and(fair.steps(), Tla.not(Tla.op(Builtin.UNCHANGED, box.parts().get(1))));
+        return Tla.and(fair.steps(), Tla.not(Tla.op(Builtin.UNCHANGED, subscript)));
     }
 
     Expr formula() {
-        return Tla.implies(steps(), next());
+        return Tla.implies(steps(), fair.next());
     }
 
     /** Returns the invariants that proof modules state of these behaviours, and that of the automatic proofs. */

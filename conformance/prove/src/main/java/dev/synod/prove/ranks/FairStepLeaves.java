@@ -41,7 +41,7 @@ final class FairStepLeaves {
     boolean followsBriefly(FairStepClaim claim, Duration limit) {
         try {
             Term steps = translation().terms().of(claim.steps());
-            Set<Name> outer = between(steps, translation().terms().of(claim.next()));
+            Set<Name> outer = between(steps, translation().terms().of(claim.fair().next()));
             Predicate<Name> outerAndSets = name -> outer.contains(name) || !isAction(name);
             Set<Name> shared = called(Leaf.expand(steps, outer::contains));
             return Stream.of(outerAndSets, outerAndSets.or(shared::contains))

@@ -1,7 +1,6 @@
 package dev.synod.prove.ranks;
 
 import dev.synod.engine.State;
-import dev.synod.engine.vacuity.FairAction.MissingStep;
 import dev.synod.engine.value.ValueText;
 import dev.synod.prove.instance.FiniteInstance;
 import dev.synod.prove.instance.Instances;
@@ -25,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -59,7 +57,7 @@ public final class FairStepProofs {
      * @param cache gives the entry for a statement about the module, if there is a cache
      */
     public List<Finding> findings(Function<String, Optional<Path>> cache) {
-        List<FairStepClaim> claims = FairStepClaim.of(spec);
+        List<FairStepClaim> claims = FairStepClaim.of(spec).stream().filter(each -> !each.fair().evident()).toList();
         List<Finding> findings = new ArrayList<>();
         List<Acceptance> acceptances = new ArrayList<>();
         if (!claims.isEmpty()) {
@@ -69,7 +67,7 @@ public final class FairStepProofs {
         boolean anyOpen = false;
         for (int i = 0; i < claims.size(); i++) {
             FairStepClaim claim = claims.get(i);
-            Gap open = claim.fair().gap(spec, "is not proved to be a step of " + Tla.text(spec, claim.next())
+            Gap open = claim.fair().gap(spec, "is not proved to be a step of " + Tla.text(spec, claim.fair().next())
                     + ", so its fairness may exclude behaviours", "Conjoin that to it, or prove a stronger invariant");
             Optional<Acceptance> accepted = acceptances.stream().filter(each -> each.fits(open)).findFirst();
             Optional<Path> proved = cache.apply("fair step " + i);
@@ -107,16 +105,15 @@ public final class FairStepProofs {
         List<Sample> samples = reached.computeIfAbsent(claim.safety(), safety -> new SampledStates(
                 new Instances(spec, Tla.and(safety), (constant, value) -> true), List.of(),
                 instances -> instances.ofModels(module, library), SAMPLING).reached());
-        Map<FiniteInstance, Function<State, Optional<MissingStep>>> tests = new HashMap<>();
-        for (Sample sample : samples) {
-            FiniteInstance instance = sample.instance();
-            Optional<MissingStep> step = tests.computeIfAbsent(instance,
-                    key -> key.missingSteps(claim.steps(), claim.next())).apply(sample.state());
-            if (step.isPresent()) {
-                String constants = instance.constants().entrySet().stream()
-                        .map(each -> each.getKey() + " = " + ValueText.brief(each.getValue()))
-                        .collect(Collectors.joining(", "));
-                return Optional.of(claim.fair().refuted(instance.engine(), step.get(), constants));
+        Map<FiniteInstance, Function<State, Optional<State>>> searches = new HashMap<>();
+        for (Sample from : samples) {
+            FiniteInstance instance = from.instance();
+            Optional<State> to = searches.computeIfAbsent(instance,
+                    key -> key.successorOutside(claim.steps(), claim.fair().next())).apply(from.state());
+            if (to.isPresent()) {
+                List<String> constants = instance.constants().entrySet().stream()
+                        .map(each -> each.getKey() + " = " + ValueText.brief(each.getValue())).toList();
+                return Optional.of(claim.fair().refuted(instance.engine(), constants, from.state(), to.get()));
             }
         }
         return Optional.empty();

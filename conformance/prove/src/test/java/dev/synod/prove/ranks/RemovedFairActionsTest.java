@@ -52,7 +52,7 @@ class RemovedFairActionsTest {
     @MethodSource("claims")
     void theRemovalIsNoticed(ProvedClaim claim) throws IOException {
         for (Cited cited : claim.theorems()) {
-            for (FairStepClaim fair : FairStepClaim.of(List.of(cited.theorem()))) {
+            for (FairStepClaim fair : FairStepClaim.of(cited.spec(), List.of(cited.theorem()))) {
                 List<Expr> uses = uses(fair);
                 if (!uses.isEmpty()) {
                     assertThat(new FairStepProofs(cited.spec(), cited.module(), List.of(), Duration.ofSeconds(10))
@@ -75,7 +75,7 @@ class RemovedFairActionsTest {
         Set<Definition> own = new LinkedHashSet<>();
         Exprs.reach(claim.fair().action(), own, part -> { });
         List<Expr> uses = new ArrayList<>();
-        Exprs.reach(claim.next(), new HashSet<>(own), part -> {
+        Exprs.reach(claim.fair().next(), new HashSet<>(own), part -> {
             if (part instanceof Expr.Call call && call.symbol() instanceof Definition action && own.contains(action)
                     && action.level() == Level.ACTION) {
                 uses.add(part);

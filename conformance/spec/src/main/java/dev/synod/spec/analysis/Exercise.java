@@ -28,8 +28,8 @@ public record Exercise(List<Gap> gaps, Set<String> exercised, Set<String> pendin
     public static final String ACTION = "action";
     /** The last word of a branch's key. */
     public static final String BRANCH = "branch";
-    /** The key that is pending until the fair actions have been tested in all states. */
-    public static final String FAIR_STEPS = ":fair steps";
+    /** The last word of the key for a step of a fair action that the next-state relation lacks. */
+    public static final String FAIR_STEP = "fair";
 
     /**
      * A finding of the vacuity analysis.

@@ -138,9 +138,7 @@ final class VacuityRun {
             VacuityAnalysis.Resources resources = new VacuityAnalysis.Resources(time, settings.cores(), memory(), settings.work(),
                     run.diskReserve());
             Optional.ofNullable(reached.get()).ifPresent(loaded::reuse);
-            // The fair actions need a search of their own, which would double the time of an ordinary check.
-            attempt(() -> loaded.search(key -> keys.contains(key) && (strict || !key.equals(Exercise.FAIR_STEPS)), valid,
-                    resources));
+            attempt(() -> loaded.search(keys::contains, valid, resources));
         }
         analysis = null;
         reached.clear();

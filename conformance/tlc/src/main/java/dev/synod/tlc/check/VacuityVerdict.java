@@ -42,21 +42,15 @@ final class VacuityVerdict {
     static CheckedModel strict(CheckedModel report, Union.Member member, Union.Findings findings) {
         List<Finding> reasons = new ArrayList<>();
         findings.faulty().forEach(finding -> reasons.add(finding.as(Severity.ERROR)));
-        List<Finding> warnings = new ArrayList<>(findings.accepted());
         for (Exercise.Gap gap : findings.open()) {
             Finding found = gap.finding();
-            if (found.kind() == FindingKind.FAIRNESS_OUTSIDE_NEXT && !gap.certain()) {
-                // The relation has other steps of the action, as in a model that narrows a choice or fixes an order.
-                warnings.add(found);
-                continue;
-            }
             reasons.add(new Finding(found.kind(), Severity.ERROR, found.place(), found.message(),
                     "To accept it, write " + Acceptance.template(gap)));
         }
         boolean certain = !findings.faulty().isEmpty() || findings.open().stream().anyMatch(Exercise.Gap::certain);
         ModelVerdict failure = certain ? ModelVerdict.UNEXPECTED : ModelVerdict.UNDECIDED;
         return with(report, member, reasons.isEmpty() ? report.verdict() : failure, reasons.stream().distinct().toList(),
-                warnings);
+                findings.accepted());
     }
 
     /** Returns the report of a model whose analysis was stopped. */

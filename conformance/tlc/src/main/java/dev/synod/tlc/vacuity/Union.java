@@ -89,6 +89,9 @@ public final class Union {
     /** Returns whether a longer search of a model may change a finding that is not accepted, of this or another model. */
     public boolean awaits(Member member) {
         Set<String> pending = pending(member).stream().map(member.files()::qualified).collect(Collectors.toSet());
+        if (pending.stream().anyMatch(key -> key.endsWith(" " + Exercise.FAIR_STEP))) {
+            return true;
+        }
         return !pending.isEmpty() && members.stream().anyMatch(other -> other.exercise().gaps().stream()
                 .anyMatch(gap -> pending.contains(other.files().qualified(gap.key())) && !isSurelyAccepted(other, gap)));
     }
@@ -96,8 +99,7 @@ public final class Union {
     /** Returns a model with a finding that its search is unfinished, if it is and no other finding says so. */
     public Member withUnfinished(Member member, String module) throws IOException {
         Exercise known = member.exercise();
-        if (pending(member).isEmpty() || remaining(member).stream()
-                .anyMatch(gap -> !gap.certain() && gap.finding().kind() != FindingKind.FAIRNESS_OUTSIDE_NEXT)) {
+        if (pending(member).isEmpty() || !remaining(member).stream().allMatch(Gap::certain)) {
             return member;
         }
         List<Gap> gaps = new ArrayList<>(known.gaps());
