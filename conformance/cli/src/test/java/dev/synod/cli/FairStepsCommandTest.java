@@ -51,7 +51,8 @@ class FairStepsCommandTest {
         assertThat(check(engine).ending(0)).contains("the fair action `Leave`", "x' = 1", "with x = 2", ID);
         assertThat(check(engine, "--strict").ending(1)).contains("accept fairness-outside-next Spec `Leave`: REASON");
 
-        model("WF_x(Next) /\\ WF_x(Leave)", "PROPERTY Done\n\\* synod: accept fairness-outside-next Spec: meant");
+        model("WF_x(Next) /\\ WF_x(Leave) /\\ SF_x(Leave)",
+                "PROPERTY Done\n\\* synod: accept fairness-outside-next Spec: meant");
         assertThat(check(engine, "--strict").ending(0)).doesNotContain(ID);
     }
 

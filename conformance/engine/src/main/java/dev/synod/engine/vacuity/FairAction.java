@@ -62,12 +62,13 @@ public record FairAction(Expr action, Expr steps, Expr next, boolean evident) {
 
     /** Returns a relation that assigns only some variables; of {@code Next /\ history' = e}, that may be Next. */
     private static Optional<Expr> relationOver(Set<Position> variables, Expr next) {
-        if (variables.isEmpty() || variables.containsAll(UnusedActions.assigned(next, false))) {
-            return Optional.of(next).filter(whole -> !variables.isEmpty());
+        if (variables.isEmpty()) {
+            return Optional.empty();
+        } else if (variables.containsAll(UnusedActions.assigned(next, false))) {
+            return Optional.of(next);
         }
-        Expr body = Logic.unfolded(next);
-        return Logic.operands(body, Builtin.AND).stream()
-                .filter(part -> Logic.callee(part) != null && UnusedActions.assigned(part, false).containsAll(variables))
+        return Logic.operands(Logic.unfolded(next), Builtin.AND).stream().filter(part -> Logic.callee(part) != null)
+                .filter(part -> UnusedActions.assigned(part, false).containsAll(variables))
                 .flatMap(part -> relationOver(variables, part).stream()).findFirst();
     }
 

@@ -65,7 +65,7 @@ public final class ModelVacuity implements VacuityAnalysis {
     private final Map<String, Set<String>> properties = new HashMap<>();
     private final Witnesses witnesses;
     private final Falsification falsification;
-    private final FairPoints fairness;
+    private final FairnessProbes fairness;
     /** Many models may wait for a longer search. If memory is short, that begins again. */
     private SoftReference<Exploration> explored = new SoftReference<>(null);
     /** Why the states cannot be searched. */
@@ -119,7 +119,7 @@ public final class ModelVacuity implements VacuityAnalysis {
             model.constraints().forEach(constraint -> cuts.add(cut(constraint, Probe.Mode.STATE, root)));
             model.actionConstraints().forEach(constraint -> cuts.add(cut(constraint, Probe.Mode.STEP, root)));
         }
-        fairness = new FairPoints(model, configuration, root);
+        fairness = new FairnessProbes(model, configuration, root);
         witnesses = new Witnesses(model, root, allPoints().toList());
     }
 

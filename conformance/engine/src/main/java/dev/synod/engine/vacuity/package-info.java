@@ -9,7 +9,7 @@
  * states that the engine has kept from the check, or else gives their negations to the model checker as invariants.
  * {@code UnusedActions} and {@code InstanceAssumptions} need no states.
  * {@code Falsification} evaluates each {@code Claim} of an invariant on {@code ChangedStates}, for at most four times the
- * exploration's time. {@code FairPoints} has a probe for each {@code FairAction} that is not evidently a disjunct of the
+ * exploration's time. {@code FairnessProbes} has a probe for each {@code FairAction} that is not evidently a disjunct of the
  * next-state relation.
  *
  * <p>The engine looks for a witness of each part, and stops when all have one. It has 0.25 s of processor time beside the check, or 6% of

@@ -69,6 +69,16 @@ class LivenessProofsTest {
     }
 
     @Test
+    void aBehaviourThatViolatesATheoremRefutesItsProof() throws IOException {
+        CheckedProof proof = check("""
+                Spec == x = 0 /\\ [][x' = 1 - x]_x
+                THEOREM Spec => <>(x = 1) BY PTL DEF Spec""");
+
+        assertThat(RecursionTest.report(proof)).contains("The theorem is false");
+        assertThat(proof.verdict()).isEqualTo(ProofVerdict.REFUTED);
+    }
+
+    @Test
     void aFalseTheoremIsShownWithABehaviourAndItsCause() throws IOException {
         List<String> reports = check("""
                 Flip == x < 2 /\\ x' = 1 - x

@@ -176,6 +176,10 @@ public final class Union {
     }
 
     private static Object identity(Gap gap) {
+        if (gap.finding().kind() == FindingKind.FAIRNESS_OUTSIDE_NEXT) {
+            // A model that restricts the order of steps has one such finding for each fair action of a definition.
+            return gap.subject();
+        }
         return gap.key().isEmpty() ? gap.finding().place() : gap.key();
     }
 

@@ -20,13 +20,13 @@ import org.jspecify.annotations.NullMarked;
 
 /** The points that say that a fair action has a step that the next-state relation lacks. A witness makes a finding. */
 @NullMarked
-final class FairPoints {
+final class FairnessProbes {
     /** One for each action, if the model has a liveness property. */
     final List<Point> points = new ArrayList<>();
     private final List<FairAction> actions = new ArrayList<>();
     private final Engine engine;
 
-    FairPoints(Model model, Configuration configuration, Probe root) {
+    FairnessProbes(Model model, Configuration configuration, Probe root) {
         engine = model.engine();
         for (Item next : model.behaviour().next()) {
             for (Keyword keyword : List.of(Keyword.SPECIFICATION, Keyword.PROPERTY)) {
@@ -57,8 +57,9 @@ final class FairPoints {
                     to -> to.isComplete() && found.add(to));
             return found.stream().map(to -> fair.refuted(engine, List.of(), from, to));
         } catch (EvalException e) {
-            return Stream.of(Exercise.Gap.undecided(engine.spec().name(), "the fair action "
-                    + Source.identify(engine.spec(), fair.action()) + " cannot be compared with the next-state relation"));
+            String quoted = Source.identify(engine.spec(), fair.action());
+            return Stream.of(Exercise.Gap.undecided(engine.spec().name(),
+                    "the fair action " + quoted + " cannot be compared with the next-state relation"));
         }
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each row has a fairness condition, a property, and the action that both searches must report, if any. */
-class FairPointsTest {
+class FairnessProbesTest {
     private static final Duration AMPLE = Duration.ofMinutes(1);
 
     @TempDir
