@@ -8,6 +8,8 @@
  * <p>The cause of a failure is found by evaluating the last step again, for at most 5 seconds. A model that TLC does not support is tried
  * with the engine for 2 seconds, so that a note can recommend it.
  *
+ * <p>The engine needs no test of a symmetry if no formula names a permuted value, and their order has decided no CHOOSE.
+ *
  * <p>In a trace specification, JSON data counts as a log if the steps use its length or domain, and index it by the
  * level or by a variable that only counts up. Other data is a lookup table, and a deadlock has its ordinary report. A
  * rejection is explained in one of the states that have come furthest in the log. For a property of the queue, or
