@@ -131,22 +131,35 @@ class AuditExtentTest {
     }
 
     @Test
+    void aFalseTheoremOfProgressFails() throws Exception {
+        Audit.Report report = auditOfProgress("\\A p \\in Node : count[p] = Most");
+
+        assertThat(report.standing()).isEqualTo(Standing.WRONG);
+        assertThat(verdicts(report)).anyMatch(verdict -> verdict.startsWith("proof Counts_proof: FAILED"));
+    }
+
+    @Test
     void aProofOfProgressIsCheckedAndAnOpenStepEndsTheProofs() throws Exception {
+        Audit.Report report = auditOfProgress(TYPES);
+
+        assertThat(report.standing()).isEqualTo(Standing.UNDECIDED);
+        assertThat(verdicts(report)).containsSubsequence("proof Tally_proof: ok: proved Types",
+                "proof Counts_proof: UNKNOWN: an obligation is open", "later checks: not run: the audit stops at the first cause");
+    }
+
+    /** Audits two claims that the goal is reached, whose proofs lack all their steps. */
+    private Audit.Report auditOfProgress(String goal) throws Exception {
         proof("Invariant == Types\nTHEOREM Spec => []Types");
         for (String name : List.of("Counts_proof", "Later_proof")) {
             Files.writeString(file(name + ".tla"), "---- MODULE " + name + " ----\nEXTENDS Tally\n"
-                    + "THEOREM Counts == Spec => <>(\\A p \\in Node : count[p] = Most)\n  BY DEF Spec\n====\n");
+                    + "THEOREM Counts == Spec => <>(" + goal + ")\n  BY DEF Spec\n====\n");
         }
         Files.writeString(file("claims.json"), """
                 {"system": "none", "claims": [
                   {"kind": "progress", "claim": "It counts.", "theorems": ["Counts_proof: Counts"]},
                   {"kind": "progress", "claim": "It does.", "theorems": ["Later_proof: Counts"]}]}
                 """);
-        Audit.Report report = audit(Extent.FULL);
-
-        assertThat(report.standing()).isEqualTo(Standing.UNDECIDED);
-        assertThat(verdicts(report)).containsSubsequence("proof Tally_proof: ok: proved Types",
-                "proof Counts_proof: UNKNOWN: an obligation is open", "later checks: not run: the audit stops at the first cause");
+        return audit(Extent.FULL);
     }
 
     @Test
