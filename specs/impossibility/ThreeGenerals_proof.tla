@@ -16,7 +16,7 @@
 (* anything.                                                               *)
 (*                                                                         *)
 (* ThreeGeneralsExamples_proof shows that any two of the three demands can *)
-(* be met.                                                                 *)
+(* be met. ManyGenerals_proof extends the result to 3f generals.           *)
 (***************************************************************************)
 EXTENDS Integers
 
