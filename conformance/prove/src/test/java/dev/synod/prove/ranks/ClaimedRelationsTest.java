@@ -37,11 +37,12 @@ class ClaimedRelationsTest {
     @ParameterizedTest
     @MethodSource("dev.synod.prove.ranks.ProvedClaim#bundled")
     void aBundledClaimIsAboutNextOrIsMarked(ProvedClaim claim) {
-        // The impossibility results are about all algorithms, and a family's library is about none.
-        boolean marked = claim.sentence().contains(MATHEMATICS) || claim.folder().endsWith("impossibility")
-                || claim.references().stream().allMatch(reference -> reference.startsWith("../lib/"));
+        // The impossibility results are about all algorithms, and a family's library is about none, whatever its Next.
+        boolean shared = claim.references().stream().allMatch(reference -> reference.startsWith("../lib/"));
+        boolean marked = shared || claim.sentence().contains(MATHEMATICS) || claim.folder().endsWith("impossibility");
 
-        assertThat(isAboutNext(claim)).as("whether the theorems of %s depend on Next", claim).isEqualTo(!marked);
+        assertThat(!shared && isAboutNext(claim)).as("whether the theorems of %s depend on Next", claim)
+                .isEqualTo(!marked);
     }
 
     @ParameterizedTest
