@@ -55,9 +55,9 @@ public record FairAction(Expr action, Expr steps, Expr next, boolean evident) {
         return found;
     }
 
-    /** Returns whether an action assigns all variables that another one does. */
-    public static boolean assignsAllOf(Expr action, Expr other) {
-        return UnusedActions.assigned(action, false).containsAll(UnusedActions.assigned(other, false));
+    /** Returns how many variables an action assigns. */
+    public static int width(Expr action) {
+        return UnusedActions.assigned(action, false).size();
     }
 
     /** Returns a relation that assigns only some variables; of {@code Next /\ history' = e}, that may be Next. */

@@ -91,10 +91,12 @@ final class UnusedActions {
             return assigned(let.body(), inAll);
         } else if (expr.is(Builtin.AND) || expr.is(Builtin.OR) || !Logic.arms(expr).isEmpty()
                 || expr instanceof Expr.Bind bind && bind.binder() == Binder.EXISTS) {
-            List<Set<Position>> ofParts = expr.parts().stream().filter(part -> part.level() == Level.ACTION)
+            List<Expr> branches = expr.is(Builtin.OR) ? expr.parts() : Logic.arms(expr).stream().map(Logic.Arm::value).toList();
+            boolean common = inAll && !branches.isEmpty();
+            List<Set<Position>> ofParts = (common ? branches : expr.parts()).stream().filter(part -> part.level() == Level.ACTION)
                     .map(part -> assigned(part, inAll)).toList();
             ofParts.forEach(found::addAll);
-            if (inAll && (expr.is(Builtin.OR) || !Logic.arms(expr).isEmpty())) {
+            if (common) {
                 ofParts.forEach(found::retainAll);
             }
         }

@@ -35,6 +35,7 @@ class FairnessProbesTest {
             \\A n \\in 1..2 : n = 2 \\/ WF_vars(Set(n)) ; Goal ;
             IF 1 = 2 THEN WF_vars(Reset) ELSE WF_vars(Up) ; Goal ;
             LET Fair(A) == WF_vars(A) IN Fair(Up) /\\ Fair(Reset) ; Goal ; `Reset`
+            WF_vars(x' = 0 /\\ IF x' = x THEN y' = y ELSE y' = 0) ; Goal ; `x' = 0 /\\ IF x' = x THEN y' = y ELSE y' = 0`
             WF_y(Reset) ; Goal ;
             WF_vars(x = 9 /\\ Reset) ; Goal ;
             WF_x(x' = 0) /\\ WF_vars(x' > x /\\ y' >= y) ; Goal ;

@@ -189,7 +189,7 @@ public final class FiniteInstance {
     }
 
     private Expr narrowed(Expr set, List<Value> elements, Map<Symbol.Bound, Value> samples) {
-        if (set.level() != Level.CONSTANT || !Exprs.free(set).isEmpty() || !(constant(set) instanceof SetValue all) || all.isEnumerable()) {
+        if (set.level() != Level.CONSTANT || !Exprs.free(set).isEmpty() || constant(set) instanceof SetValue few && few.isEnumerable()) {
             return set;
         }
         Definition definition = engine.definition(set);
@@ -202,6 +202,12 @@ public final class FiniteInstance {
                     fields.position());
         } else if (definition != null && definition.kind() == Definition.Kind.OPERATOR && !definition.source().builtIn()) {
             return narrowed(Exprs.unfold(definition, set.parts()), samples);
+        } else if (set instanceof Expr.Bind image && image.binder() == Binder.IMAGE) {
+            return new Expr.Bind(Binder.IMAGE, image.ranges().stream().map(range -> bounded(range, samples)).toList(), image.body(),
+                    set.position());
+        }
+        if (!(constant(set) instanceof SetValue all)) {
+            return set;
         }
         Symbol.Bound name = new Symbol.Bound("sample", 0, set.position());
         Stream<Value> offered = Stream.concat(elements.stream(), STRINGS.stream().map(engine.atoms()::string));
@@ -299,10 +305,13 @@ public final class FiniteInstance {
         ModelEvaluator next = new ModelEvaluator(whole, evaluator);
         return from -> states(sink -> next.successors(steps, from, sink)).stream().filter(to -> {
             List<Transition> found = new ArrayList<>();
-            return Boolean.TRUE.equals(attempt(() -> {
+            Boolean lacking = attempt(() -> {
                 whole.actions().plans().forEach(plan -> next.transitions(from, plan, null, Map.of(), to, found::add));
                 return found.isEmpty();
-            }));
+            });
+            PossibleStep step = new PossibleStep(engine, (expr, context) -> value(expr, context, from, to));
+            return lacking != null ? lacking
+                    : found.isEmpty() && Boolean.FALSE.equals(attempt(() -> step.mayBeOf(relation, engine.top(), Set.of())));
         }).findFirst();
     }
 

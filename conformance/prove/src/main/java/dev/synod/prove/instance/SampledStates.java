@@ -31,6 +31,7 @@ public final class SampledStates {
     private static final int UNUSUAL = 4;
     private static final int SHARE = 10;
     private static final int STATES = 200;
+    private static final int FURTHER_STATES = 2000;
     private static final int CHANGES = 1000;
     private static final List<IntValue> NUMBERS = List.of(IntValue.of(0), IntValue.of(1), IntValue.of(2));
 
@@ -38,9 +39,11 @@ public final class SampledStates {
     private final Instances instances;
     private final List<Expr> invariant;
     private final Duration limit;
+    private final Runnable sampleModels;
     private final Map<FiniteInstance, Set<Sample>> reached = new LinkedHashMap<>();
     private final Map<Sample, List<Sample>> successors = new HashMap<>();
     private @Nullable List<Sample> varied;
+    private boolean extended;
 
     /** Samples instances with guessed constants, or else some models, each in a part of the limit for a formula. */
     public SampledStates(Instances instances, List<Expr> invariant, Function<Instances, List<FiniteInstance>> models,
@@ -48,13 +51,24 @@ public final class SampledStates {
         this.instances = instances;
         this.invariant = invariant;
         this.limit = limit.dividedBy(SHARE);
+        sampleModels = () -> models.apply(instances).forEach(this::sample);
         SIZES.forEach(size -> briefly(() -> instances.guess(size, true, random).ifPresent(this::sample)));
         for (int i = 0; i < UNUSUAL && reached.keySet().stream().anyMatch(each -> each.constants().size() > 1); i++) {
             briefly(() -> instances.varied(random).ifPresent(this::sample));
         }
         if (reached().isEmpty()) {
-            briefly(() -> models.apply(instances).forEach(this::sample));
+            briefly(sampleModels);
         }
+    }
+
+    /** Adds the models, and ten times as many states of each instance, unless it has done so. */
+    public SampledStates extended() {
+        if (!extended) {
+            extended = true;
+            briefly(sampleModels);
+            reached.forEach((instance, found) -> briefly(() -> Walks.collect(instance, FURTHER_STATES, random, found)));
+        }
+        return this;
     }
 
     private void sample(FiniteInstance instance) {

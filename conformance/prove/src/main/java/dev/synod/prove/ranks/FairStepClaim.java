@@ -9,6 +9,7 @@ import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -47,9 +48,10 @@ record FairStepClaim(FairAction fair, Expr subscript, List<Expr> safety) {
     private static Stream<FairStepClaim> of(ResolvedSpec spec, TheoremPart part) {
         List<Expr> safety =
                 TheoremPart.safety(hypotheses(part)).stream().filter(each -> Exprs.free(each).isEmpty()).toList();
-        // The relation is the first of those that assign the most variables. The others only restrict its steps.
-        Optional<Expr> relation = Tla.boxed(safety).filter(each -> each.is(Builtin.BOX_ACTION)).reduce((first, other) ->
-                FairAction.assignsAllOf(first.parts().get(0), other.parts().get(0)) ? first : other);
+        // The relation is the first of those about the most variables. The others only restrict its steps.
+        Optional<Expr> relation = Tla.boxed(safety).filter(each -> each.is(Builtin.BOX_ACTION))
+                .max(Comparator.<Expr>comparingInt(box -> Exprs.declared(box.parts().get(1)).size())
+                        .thenComparingInt(box -> FairAction.width(box.parts().get(0))));
         return relation.stream().flatMap(box -> FairAction.in(spec, part.statement(), false, box.parts().get(0))
                 .stream().map(fair -> new FairStepClaim(fair, box.parts().get(1), safety)));
     }

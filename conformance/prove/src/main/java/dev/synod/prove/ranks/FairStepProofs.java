@@ -33,14 +33,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class FairStepProofs {
     /** The search for a step does not depend on the time limit, so that a short limit hides no refutation. */
-    private static final Duration SAMPLING = Duration.ofSeconds(10);
+    private static final Duration SAMPLING = Duration.ofSeconds(20);
 
     private final ResolvedSpec spec;
     private final Path module;
     private final List<Path> library;
     private final Duration limit;
-    private final Map<List<Expr>, List<Sample>> reached = new HashMap<>();
+    private final Map<List<Expr>, SampledStates> reached = new HashMap<>();
     private final FairStepLeaves leaves;
+    private boolean anyOpen;
 
     /** Takes the time for one leaf. */
     public FairStepProofs(ResolvedSpec spec, Path module, List<Path> library, Duration limit) {
@@ -64,7 +65,6 @@ public final class FairStepProofs {
             spec.sources().forEach((name, lines) ->
                     acceptances.addAll(Acceptance.in(Path.of(name + ".tla"), String.join("\n", lines), findings::add)));
         }
-        boolean anyOpen = false;
         for (int i = 0; i < claims.size(); i++) {
             FairStepClaim claim = claims.get(i);
             Gap open = claim.fair().gap(spec, "is not proved to be a step of " + Tla.text(spec, claim.fair().next())
@@ -76,23 +76,26 @@ public final class FairStepProofs {
                 findings.add(accepted.get().noted(open.finding()));
             } else if (tried.filter(Files::exists).isPresent()) {
                 findings.add(advised(open));
-            } else if (proved.filter(Files::exists).isPresent() || leaves.followsBriefly(claim, limit)) {
+            } else if (proved.filter(Files::exists).isPresent() || isProved(claim)) {
                 proved.ifPresent(ProofCache::add);
             } else {
-                Optional<Gap> refuted = Deadline.within(SAMPLING, () -> refutation(claim), Optional.empty());
+                Optional<Gap> refuted = refutation(claim, states(claim))
+                        .or(() -> refutation(claim, states(claim).extended()));
                 if (refuted.isPresent()) {
                     return List.of(advised(refuted.get()).as(Severity.ERROR));
-                } else if (!anyOpen && leaves.followsFromInvariants(claim, limit)) {
-                    proved.ifPresent(ProofCache::add);
-                } else {
-                    // The module gets a warning anyway, and further long attempts would only delay it.
-                    anyOpen = true;
-                    tried.filter(entry -> !Thread.currentThread().isInterrupted()).ifPresent(ProofCache::add);
-                    findings.add(advised(open));
                 }
+                anyOpen = true;
+                tried.filter(entry -> !Thread.currentThread().isInterrupted()).ifPresent(ProofCache::add);
+                findings.add(advised(open));
             }
         }
         return findings.stream().distinct().toList();
+    }
+
+    /** Samples come before invariants, which need not be proved. After one warning, long attempts would only delay. */
+    private boolean isProved(FairStepClaim claim) {
+        return leaves.followsBriefly(claim, limit)
+                || !anyOpen && refutation(claim, states(claim)).isEmpty() && leaves.followsFromInvariants(claim, limit);
     }
 
     private static Finding advised(Gap gap) {
@@ -101,10 +104,22 @@ public final class FairStepProofs {
                 found.remedy() + ". To accept it, write in the proof module " + Acceptance.template(gap));
     }
 
-    private Optional<Gap> refutation(FairStepClaim claim) {
-        List<Sample> samples = reached.computeIfAbsent(claim.safety(), safety -> new SampledStates(
-                new Instances(spec, Tla.and(safety), (constant, value) -> true), List.of(),
-                instances -> instances.ofModels(module, library), SAMPLING).reached());
+    /** The author has chosen a model's constants, so they are taken to meet the assumptions that have no value. */
+    private List<FiniteInstance> ofModels(Instances instances) {
+        instances.trustAssumptions();
+        return instances.ofModels(module, library);
+    }
+
+    private SampledStates states(FairStepClaim claim) {
+        return reached.computeIfAbsent(claim.safety(), safety -> new SampledStates(
+                new Instances(spec, Tla.and(safety), (constant, value) -> true), List.of(), this::ofModels, SAMPLING));
+    }
+
+    private static Optional<Gap> refutation(FairStepClaim claim, SampledStates states) {
+        return Deadline.within(SAMPLING, () -> refutation(claim, states.reached()), Optional.empty());
+    }
+
+    private static Optional<Gap> refutation(FairStepClaim claim, List<Sample> samples) {
         Map<FiniteInstance, Function<State, Optional<State>>> searches = new HashMap<>();
         for (Sample from : samples) {
             FiniteInstance instance = from.instance();

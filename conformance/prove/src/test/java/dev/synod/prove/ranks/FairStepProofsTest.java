@@ -84,6 +84,19 @@ class FairStepProofsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"y' = y, WARNING", "y' = y + 1, ERROR", "y' = y + k, WARNING", "y' = y + n - n, WARNING"})
+    void whatDoesNotDependOnAnInfiniteChoiceMayRefute(String effect, String severity) throws IOException {
+        Path module = module(COUNTER + """
+                Jump(n) == LET k == n - 1 IN x' = x + n * n * n /\\ %s
+                THEOREM x = 0 /\\ y = 0 /\\ [][\\E n \\in Nat : n > 1 /\\ Jump(n)]_vars /\\ WF_vars(Up) => Goal
+                """.formatted(effect));
+
+        assertThat(new FairStepProofs(ProofReader.read(module, List.of()).resolved(), module, List.of(),
+                Duration.ofSeconds(1)).findings(statement -> Optional.empty()))
+                .extracting(found -> found.severity().name()).containsExactly(severity);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             THEOREM Spec /\\ WF_vars(Up) /\\ SF_vars(Set(7)) => Goal ;
             THEOREM Spec /\\ SF_vars(Reset) => Goal ; ERROR
@@ -91,6 +104,7 @@ class FairStepProofsTest {
             THEOREM ASSUME NEW k \\in Nat, Spec, WF_vars(Set(k - 1)) PROVE Goal ; ERROR
             THEOREM ASSUME NEW k \\in Nat, k > 0 PROVE Spec /\\ WF_vars(Set(k - 1)) => Goal ;
             THEOREM ASSUME NEW k PROVE Spec /\\ WF_vars(Reset) => Goal ; WARNING
+            THEOREM Spec /\\ (\\A m \\in {-n : n \\in Nat} : SF_vars(Set(m))) => Goal ; ERROR
             LEMMA Spec /\\ WF_vars(Reset) => Goal ; ERROR
             THEOREM Spec /\\ WF_vars(Reset) => [](x >= 0) ;
             THEOREM Spec /\\ WF_vars(Up) => WF_vars(Reset) ;

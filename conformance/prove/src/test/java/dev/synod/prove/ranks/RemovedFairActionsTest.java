@@ -3,9 +3,10 @@ package dev.synod.prove.ranks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.engine.vacuity.FairAction;
+import dev.synod.prove.instance.Walks;
 import dev.synod.prove.ranks.ProvedClaim.Cited;
 import dev.synod.spec.finding.Finding;
-import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Severity;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -31,14 +32,29 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Removes a fair action of each proved progress claim from the next-state relation. The theorems may stay true, so the
- * check of the fair actions must notice it alone: by a refutation, or by a warning where it samples no state that
- * enables the action. The unchanged module has neither.
+ * Removes each fair action of each proved progress claim from the next-state relation. The theorems may stay true, so
+ * the check of the fair actions must notice it alone. The unchanged module has no finding.
  */
 @Tag("deep")
 class RemovedFairActionsTest {
     /** These theorems say that a step is possible, and assume no fairness. */
     private static final Set<String> WITHOUT_FAIRNESS = Set.of("../lib/BallotTheorems_proof: FurtherBallot");
+    /** These removals give a warning. Every other is refuted. */
+    private static final Set<String> ONLY_WARNED = Set.of(
+            // Only a wake-up by a message is fair. Without Start there is no message, so no reachable step is missing.
+            "all-to-all-election Terminates Start(p)", "franklin Terminates Start(p)",
+            "hirschberg-sinclair Elects Start(p)", "peterson Elects Start(p)",
+            // The theorems have a premise about constants that no finite instance is known to meet.
+            "two-locks OrderPreventsDeadlock Step(p)", "two-locks RetryingSucceeds Step(p)",
+            "two-locks RetryingSucceeds TakeSecond(p)",
+            // It only sends a message, and so does SendAsk for each of infinitely many slots.
+            "multi-paxos LeadsDespiteRefusals Refuse(p, m)");
+    /** These actions are enabled in so few states that the seed of the sample decides between the two results. */
+    private static final Set<String> RARE = Set.of("Yield(p, q)", "Relinquish(p, q)", "RelinquishOwn(p)",
+            "ReceiveDecide(p, m)");
+    /** Removing these changes nothing: GiveUp has the steps of the first, and Crash those of the second. */
+    private static final Set<String> REDUNDANT = Set.of("linearizable-map CallsEnd Respond(c, k, answer)",
+            "multi-paxos LeadsDespiteRefusals ReceiveNack(p, m)");
 
     @TempDir
     Path copy;
@@ -50,24 +66,33 @@ class RemovedFairActionsTest {
 
     @ParameterizedTest
     @MethodSource("claims")
-    void theRemovalIsNoticed(ProvedClaim claim) throws IOException {
+    void eachRemovalIsNoticed(ProvedClaim claim) throws IOException {
+        List<String> tried = new ArrayList<>();
         for (Cited cited : claim.theorems()) {
-            for (FairStepClaim fair : FairStepClaim.of(cited.spec(), List.of(cited.theorem()))) {
-                List<Expr> uses = uses(fair);
-                if (!uses.isEmpty()) {
-                    assertThat(new FairStepProofs(cited.spec(), cited.module(), List.of(), Duration.ofSeconds(10))
-                            .findings(statement -> Optional.empty())).as("before the removal").isEmpty();
-                    Path module = without(uses.get(0).position(), claim.folder(), cited.module());
-                    List<Finding> findings = new FairStepProofs(ProofReader.read(module, List.of()).resolved(), module,
-                            List.of(), Duration.ofSeconds(3)).findings(statement -> Optional.empty());
-
-                    assertThat(findings).as("without %s", cited.spec().text(uses.get(0).position()))
-                            .anyMatch(found -> found.kind() == FindingKind.FAIRNESS_OUTSIDE_NEXT);
-                    return;
+            assertThat(findings(cited.module(), Duration.ofSeconds(10))).as("before the removal").isEmpty();
+            List<Position> removals = FairStepClaim.of(cited.spec(), List.of(cited.theorem())).stream()
+                    .flatMap(fair -> uses(fair).stream().limit(1)).map(Expr::position).distinct().toList();
+            for (Position use : removals) {
+                String action = cited.spec().text(use);
+                String name = claim.folder().getFileName() + " " + cited.theorem().name().name() + " " + action;
+                List<Severity> found = findings(without(use, claim.folder(), cited.module()), Duration.ofSeconds(3));
+                if (REDUNDANT.contains(name)) {
+                    assertThat(found).as(name).doesNotContain(Severity.ERROR);
+                } else if (RARE.contains(action)) {
+                    assertThat(found).as(name).containsAnyOf(Severity.WARNING, Severity.ERROR);
+                } else {
+                    assertThat(found).as("%s, seed %d", name, Walks.SEED)
+                            .containsExactly(ONLY_WARNED.contains(name) ? Severity.WARNING : Severity.ERROR);
+                    tried.add(name);
                 }
             }
         }
-        throw new AssertionError("no theorem assumes the fairness of an action that its relation uses");
+        assertThat(tried).isNotEmpty();
+    }
+
+    private static List<Severity> findings(Path module, Duration limit) {
+        return new FairStepProofs(ProofReader.read(module, List.of()).resolved(), module, List.of(), limit)
+                .findings(statement -> Optional.empty()).stream().map(Finding::severity).distinct().toList();
     }
 
     /** Returns where the relation calls a whole action that the fair one calls too, outside the latter's text. */
@@ -83,7 +108,8 @@ class RemovedFairActionsTest {
         });
         // The outermost comes first. A helper such as Send belongs to other actions too.
         List<Symbol> order = List.copyOf(own);
-        return uses.stream().filter(use -> uses.stream().allMatch(other -> FairAction.assignsAllOf(use, other)))
+        return uses.stream()
+                .filter(use -> uses.stream().allMatch(other -> FairAction.width(use) >= FairAction.width(other)))
                 .sorted(Comparator.comparingInt(use -> order.indexOf(((Expr.Call) use).symbol()))).toList();
     }
 
@@ -95,7 +121,7 @@ class RemovedFairActionsTest {
                     Path target = copy.resolve("specs").resolve(ProvedClaim.SPECS.relativize(file));
                     Files.createDirectories(target.getParent());
                     List<String> lines = new ArrayList<>(Files.readAllLines(file));
-                    if (file.endsWith(use.module() + ".tla")) {
+                    if (file.endsWith(use.module() + ".tla") && !file.toString().contains("earlier")) {
                         List<String> replaced = lines.subList(use.line() - 1, use.endLine());
                         String line = replaced.get(0).substring(0, use.column() - 1) + "FALSE"
                                 + replaced.get(replaced.size() - 1).substring(use.endColumn());
