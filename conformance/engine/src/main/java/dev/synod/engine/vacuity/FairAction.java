@@ -30,29 +30,48 @@ import org.jspecify.annotations.NullMarked;
  * @param steps   a closed formula: its steps that change the subscript, for any values of the names bound around it
  * @param next    the relation that must have these steps
  * @param evident whether each disjunct of the action is written as one of the relation
+ * @param partial whether the action leaves variables open. Then it need not imply the relation, and {@code steps} are
+ *                only those from states in which the relation has no step of the action at all
  */
 @NullMarked
-public record FairAction(Expr action, Expr steps, Expr next, boolean evident) {
+public record FairAction(Expr action, Expr steps, Expr next, boolean evident, boolean partial) {
     /**
-     * Returns the fair actions of a formula that determine the next state. Any other is a condition on steps, and is
-     * not meant to imply the relation.
+     * Returns the fair actions of a formula that determine the next state, or that have a guard and an assignment. Any
+     * other is a condition on steps, which may well be enabled where the relation cannot meet it.
      *
      * @param assumed whether the formula is assumed. If it is claimed, the fairness in its hypotheses counts
      */
     public static List<FairAction> in(ResolvedSpec spec, Expr formula, boolean assumed, Expr next) {
         List<FairAction> found = new ArrayList<>();
         collect(formula, assumed, Surroundings.NONE, (fairness, around) -> {
-            Expr action = fairness.parts().get(1);
+            Expr written = fairness.parts().get(1);
+            Expr action = written.is(Builtin.ANGLE_ACTION) ? written.parts().get(0) : written;
             Set<Position> own = UnusedActions.assigned(action, true);
-            List<Expr> step = new ArrayList<>(List.of(action));
+            Expr changes = Logic.not(Logic.op(Builtin.UNCHANGED, fairness.parts().get(0)));
+            List<Expr> step = new ArrayList<>(List.of(written));
             // The relation does not read the other variables, but a subscript may.
             spec.variables().stream().filter(variable -> !own.contains(variable.position()))
                     .forEach(variable -> step.add(Logic.op(Builtin.UNCHANGED, Exprs.name(variable))));
-            step.add(Logic.not(Logic.op(Builtin.UNCHANGED, fairness.parts().get(0))));
-            relationOver(own, next).ifPresent(relation -> found.add(new FairAction(action,
-                    around.reached(Logic.and(step)), relation, isDisjunct(around.reached(action), relation))));
+            step.add(changes);
+            Optional<Expr> relation = relationOver(own, next);
+            if (relation.isPresent()) {
+                boolean evident = isDisjunct(around.reached(action), relation.get());
+                found.add(new FairAction(action, around.reached(Logic.and(step)), relation.get(), evident, false));
+            } else if (!own.isEmpty() && isGuarded(action)) {
+                step.add(Logic.not(Logic.op(Builtin.ENABLED, Logic.op(Builtin.AND, next, written, changes))));
+                found.add(new FairAction(action, around.reached(Logic.and(step)), next, false, true));
+            }
         });
         return found;
+    }
+
+    private static boolean isGuarded(Expr action) {
+        Expr body = Logic.unfolded(action);
+        if (body instanceof Expr.Bind some && some.binder() == Binder.EXISTS) {
+            return isGuarded(some.body());
+        }
+        return body.is(Builtin.OR) ? body.parts().stream().allMatch(FairAction::isGuarded)
+                : Logic.operands(body, Builtin.AND).stream().anyMatch(part -> part.level() == Level.STATE);
     }
 
     /** Returns how many variables an action assigns. */

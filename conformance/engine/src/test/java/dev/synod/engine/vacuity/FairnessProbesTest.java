@@ -35,11 +35,14 @@ class FairnessProbesTest {
             \\A n \\in 1..2 : n = 2 \\/ WF_vars(Set(n)) ; Goal ;
             IF 1 = 2 THEN WF_vars(Reset) ELSE WF_vars(Up) ; Goal ;
             LET Fair(A) == WF_vars(A) IN Fair(Up) /\\ Fair(Reset) ; Goal ; `Reset`
-            WF_vars(x' = 0 /\\ IF x' = x THEN y' = y ELSE y' = 0) ; Goal ; `x' = 0 /\\ IF x' = x THEN y' = y ELSE y' = 0`
+            WF_vars(x' = 0 /\\ IF x' = x THEN y' = y ELSE y' = 0);Goal; `x' = 0 /\\ IF x' = x THEN y' = y ELSE y' = 0`
             WF_y(Reset) ; Goal ;
             WF_vars(x = 9 /\\ Reset) ; Goal ;
             WF_x(x' = 0) /\\ WF_vars(x' > x /\\ y' >= y) ; Goal ;
             WF_x(Up \\/ x' = 0) ; Goal ;
+            WF_x(x > 1 /\\ x' = 0) ; Goal ; `x > 1 /\\ x' = 0`
+            WF_x(x < 3 /\\ x' = x + 1) /\\ \\A n \\in 0..1 : SF_y(x = 3 /\\ y' \\in {n, 1} /\\ y = 0) ; Goal ;
+            WF_vars(<<Reset>>_vars) /\\ WF_vars(<<Up>>_vars) ; Goal ; `Reset`
             WF_vars(\\E n \\in 1..2 : Set(n)) ; Goal ; `\\E n \\in 1..2 : Set(n)`
             WF_vars(Up) ; WF_vars(Reset) => Goal ; `Reset`
             WF_vars(Up) ; WF_vars(Reset) ;
@@ -63,6 +66,17 @@ class FairnessProbesTest {
                 Reset == x > 1 /\\ x' = 0
                 Next == x < 9 /\\ Up
                 Spec == x = 0 /\\ y = 0 /\\ [][Next /\\ y' = x]_vars /\\ WF_vars(Up) /\\ WF_vars(Reset)
+                Property == Goal
+                """, List.of("`Reset`"));
+    }
+
+    @Test
+    void aRelationThatAssignsOneVariableInEveryStepHidesNothing() throws Exception {
+        assertReports("""
+                Up == x < 3 /\\ x' = x + 1
+                Reset == x > 1 /\\ x' = 0
+                Next == (\\E n \\in {1} : Up) /\\ y' = 1 - y
+                Spec == x = 0 /\\ y = 0 /\\ [][Next]_vars /\\ WF_vars(Up) /\\ WF_vars(Reset)
                 Property == Goal
                 """, List.of("`Reset`"));
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 record FairnessCheck(Path module, List<Path> library, ProofReader.Read read, ModuleProofs.Settings settings) {
     private static final String NAME = "The fairness";
 
-    private List<Finding> findings() {
+    List<Finding> findings() {
         Optional<TheoremCache> cache = Optional.ofNullable(settings.cache())
                 .map(folder -> new TheoremCache(folder, read.resolved(), read.syntax()));
         return new FairStepProofs(read.resolved(), module, library, settings.limit())

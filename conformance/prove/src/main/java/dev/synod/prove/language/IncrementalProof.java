@@ -73,10 +73,11 @@ final class IncrementalProof implements LiveProof {
         try {
             ModuleProofs.Settings settings = new ModuleProofs.Settings(cache, limit, limit, null);
             ProofRun run = new ProofRun(module, List.of(), read, settings, settings.prover(), pool, leaf -> { }, session);
+            FairnessCheck fairness = new FairnessCheck(module, List.of(), read, settings);
             if (!run.refusals().isEmpty()) {
                 return run.refusals();
             } else if (ProofMethod.isOneInduction(read.resolved(), ProofModule.INVARIANT)) {
-                return induction(module, run.root().spec(), listener);
+                return induction(module, run.root().spec(), fairness, listener);
             }
             ProofProgress progress = new ProofProgress(run.root());
             Runnable changed = () -> listener.accept(progress::steps);
@@ -98,7 +99,8 @@ final class IncrementalProof implements LiveProof {
             List<StepStatus> steps = progress.steps();
             listener.accept(() -> steps);
             findings.addAll(session.findings());
-            findings.add(summary(proof.verdict() == ProofVerdict.PROVED, !session.unconfirmed().isEmpty(), proof.rests()));
+            findings.addAll(conclusion(proof.verdict() == ProofVerdict.PROVED, fairness, !session.unconfirmed().isEmpty(),
+                    proof.rests()));
             return findings;
         } finally {
             pool.shutdownNow();
@@ -110,7 +112,8 @@ final class IncrementalProof implements LiveProof {
         }
     }
 
-    private List<Finding> induction(Path module, ResolvedSpec spec, Consumer<Supplier<List<StepStatus>>> listener) {
+    private List<Finding> induction(Path module, ResolvedSpec spec, FairnessCheck fairness,
+            Consumer<Supplier<List<StepStatus>>> listener) {
         List<Place> theorems = Stream.concat(SafetyClaim.of(spec).stream().map(SafetyClaim::position), TemporalTheorems.claimed(spec)
                 .stream().map(step -> step.name() == null ? step.position() : step.name().body().position()))
                 .filter(at -> at.module().equals(spec.name())).map(Position::place).distinct().toList();
@@ -138,7 +141,7 @@ final class IncrementalProof implements LiveProof {
             listener.accept(() -> marked(theorems.isEmpty() ? List.of(Place.NONE) : theorems, status, longer, fix));
         });
         return Stream.of(result.findings(), Finding.each(FindingKind.CHECKER_NOTE, result.notes()),
-                List.of(summary(result.isProved(), result.isUnconfirmed(), result.rests()))).flatMap(List::stream).toList();
+                conclusion(result.isProved(), fairness, result.isUnconfirmed(), result.rests())).flatMap(List::stream).toList();
     }
 
     private static List<StepStatus> marked(List<Place> theorems, Status status, List<String> lines) {
@@ -147,6 +150,13 @@ final class IncrementalProof implements LiveProof {
 
     private static List<StepStatus> marked(List<Place> theorems, Status status, List<String> lines, Optional<Fix> fix) {
         return theorems.stream().map(at -> StepStatus.of(at, List.of(new Obligation(at, status, lines, fix)), List.of())).toList();
+    }
+
+    /** Returns the findings about the fair actions of a proved module, and the verdict. */
+    private static List<Finding> conclusion(boolean proved, FairnessCheck fairness, boolean unconfirmed, List<String> rests) {
+        List<Finding> findings = new ArrayList<>(proved ? fairness.findings() : List.of());
+        findings.add(summary(proved && findings.stream().noneMatch(Finding::refuses), unconfirmed, rests));
+        return findings;
     }
 
     private static Finding summary(boolean proved, boolean unconfirmed, List<String> rests) {

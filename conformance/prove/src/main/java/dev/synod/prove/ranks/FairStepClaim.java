@@ -8,10 +8,12 @@ import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
+import dev.synod.tlc.TlaSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -23,14 +25,23 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record FairStepClaim(FairAction fair, Expr subscript, List<Expr> safety) {
-    /** Returns those of a module's own theorems, or else of its lemmas, which often leave names unbounded. */
+    /**
+     * Returns those of a module's own theorems, and of the lemmas that it does not cite. A cited lemma often leaves
+     * names unbounded, and helps only a theorem that has its hypotheses.
+     */
     static List<FairStepClaim> of(ResolvedSpec spec) {
-        List<Step> own = spec.statements().stream()
+        String code = TlaSource.ofModule(String.join("\n", spec.sources().getOrDefault(spec.name(), List.of())));
+        return of(spec, spec.statements().stream()
                 .filter(step -> step.claim() instanceof Step.Assert && step.position().module().equals(spec.name()))
-                .toList();
-        List<FairStepClaim> claims =
-                of(spec, own.stream().filter(step -> !spec.text(step.position()).startsWith("LEMMA")).toList());
-        return claims.isEmpty() ? of(spec, own) : claims;
+                .filter(step -> !spec.text(step.position()).startsWith("LEMMA") || !isCited(step, code)).toList());
+    }
+
+    private static boolean isCited(Step lemma, String code) {
+        if (lemma.name() == null) {
+            return false;
+        }
+        Pattern name = Pattern.compile("\\b" + Pattern.quote(lemma.name().name()) + "\\b");
+        return name.matcher(code).results().count() > 1;
     }
 
     static List<FairStepClaim> of(ResolvedSpec spec, List<Step> theorems) {

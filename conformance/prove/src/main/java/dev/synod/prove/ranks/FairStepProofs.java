@@ -71,12 +71,9 @@ public final class FairStepProofs {
                     + ", so its fairness may exclude behaviours", "Conjoin that to it, or prove a stronger invariant");
             Optional<Acceptance> accepted = acceptances.stream().filter(each -> each.fits(open)).findFirst();
             Optional<Path> proved = cache.apply("fair step " + i);
-            Optional<Path> tried = cache.apply("open fair step " + i + " " + limit);
             if (accepted.isPresent()) {
                 findings.add(accepted.get().noted(open.finding()));
-            } else if (tried.filter(Files::exists).isPresent()) {
-                findings.add(advised(open));
-            } else if (proved.filter(Files::exists).isPresent() || isProved(claim)) {
+            } else if (proved.filter(Files::exists).isPresent() || !claim.fair().partial() && isProved(claim)) {
                 proved.ifPresent(ProofCache::add);
             } else {
                 Optional<Gap> refuted = refutation(claim, states(claim))
@@ -84,9 +81,11 @@ public final class FairStepProofs {
                 if (refuted.isPresent()) {
                     return List.of(advised(refuted.get()).as(Severity.ERROR));
                 }
-                anyOpen = true;
-                tried.filter(entry -> !Thread.currentThread().isInterrupted()).ifPresent(ProofCache::add);
-                findings.add(advised(open));
+                // The kernel cannot tell what ENABLED Next allows, so a partial action would always get the warning.
+                if (!claim.fair().partial()) {
+                    anyOpen = true;
+                    findings.add(advised(open));
+                }
             }
         }
         return findings.stream().distinct().toList();

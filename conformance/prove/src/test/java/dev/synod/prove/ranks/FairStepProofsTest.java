@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,6 +85,25 @@ class FairStepProofsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"x > 1 /\\ x' = 0, 1", "x < 3 /\\ x' = x + 1, 0"})
+    void anActionThatLeavesAVariableOpenMustBePossibleWhereItIsEnabled(String action, int errors) throws IOException {
+        Path module = module(COUNTER + "THEOREM x = 0 /\\ y = 0 /\\ [][Up]_vars /\\ WF_x(" + action + ") => Goal");
+
+        assertThat(new FairStepProofs(ProofReader.read(module, List.of()).resolved(), module, List.of(),
+                Duration.ofSeconds(1)).findings(statement -> Optional.empty()))
+                .hasSize(errors).allMatch(Finding::refuses);
+    }
+
+    @Test
+    void theEditorDoesNotCallTheModuleProved() throws Exception {
+        Path module = module(JOBS.formatted("Start(j)"));
+        List<Finding> findings = ProofChecker.live(folder.resolve("proofs"), Duration.ofSeconds(10))
+                .check(module, ProofReader.read(module, List.of()), 1, steps -> { });
+
+        assertThat(findings.toString()).contains("the fair action `Finish(j)` has a step", "the module is not proved");
+    }
+
+    @ParameterizedTest
     @CsvSource({"y' = y, WARNING", "y' = y + 1, ERROR", "y' = y + k, WARNING", "y' = y + n - n, WARNING"})
     void whatDoesNotDependOnAnInfiniteChoiceMayRefute(String effect, String severity) throws IOException {
         Path module = module(COUNTER + """
@@ -106,6 +126,8 @@ class FairStepProofsTest {
             THEOREM ASSUME NEW k PROVE Spec /\\ WF_vars(Reset) => Goal ; WARNING
             THEOREM Spec /\\ (\\A m \\in {-n : n \\in Nat} : SF_vars(Set(m))) => Goal ; ERROR
             LEMMA Spec /\\ WF_vars(Reset) => Goal ; ERROR
+            THEOREM Spec /\\ WF_vars(Up) => Goal LEMMA Main == Spec /\\ WF_vars(Reset) => Goal ; ERROR
+            THEOREM Spec /\\ WF_vars(<<Reset>>_vars) => Goal ; ERROR
             THEOREM Spec /\\ WF_vars(Reset) => [](x >= 0) ;
             THEOREM Spec /\\ WF_vars(Up) => WF_vars(Reset) ;
             THEOREM Spec /\\ WF_x(x' = 0) /\\ WF_vars(x' > x /\\ y' >= y) => Goal ;
