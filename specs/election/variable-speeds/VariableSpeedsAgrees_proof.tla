@@ -4,7 +4,7 @@
 (* that wins announces itself. It stays elected, because every token       *)
 (* carries the identity of a node, and none is smaller than its own.       *)
 (***************************************************************************)
-EXTENDS VariableSpeedsEnds_proof, RoundNews_proof
+EXTENDS VariableSpeeds_proof, RoundNews_proof
 
 News(I, W) == [type : {"Token"}, id : I] \cup [type : {"Leader"}, id : W]
 
@@ -53,9 +53,12 @@ LEMMA Telling == ASSUME Inv, Truthful, NEW p \in Node, Step(p) PROVE Truthful'
 LEMMA StaysTruthful == Inv /\ Truthful /\ [Next]_vars => Truthful'
   BY Telling DEF Next, vars, Truthful, KnowsWinners, Winners, Identity
 
-THEOREM LearnedIsElected == Spec => []Agreement
+LEMMA AlwaysTruthful == Spec => []Truthful
 <1>1. Init => Truthful
   BY QueueAtFirst DEF Init, Truthful, KnowsWinners, Identity
 <1> QED
-  BY <1>1, AlwaysInv, StaysTruthful, KnowingAgrees, PTL DEF Spec, Truthful
+  BY <1>1, AlwaysInv, StaysTruthful, PTL DEF Spec
+
+THEOREM LearnedIsElected == Spec => []Agreement
+  BY AlwaysTruthful, KnowingAgrees, PTL DEF Truthful
 =============================================================================
