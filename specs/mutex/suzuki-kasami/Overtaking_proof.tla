@@ -38,15 +38,6 @@ LEMMA Sizes ==
 <1> QED
   BY <1>1, FS_Subset, FS_CardinalityType
 
-LEMMA StaysKnown ==
-  ASSUME Inv, Next, NEW p \in Process, EverybodyKnows(p)
-  PROVE  \A q \in Process : asked'[q][p] = asked[p][p]
-<1>1. /\ asked \in [Process -> [Process -> Nat]]
-      /\ \A q \in Process : \A m \in Arriving(chan, p, q) : m.type = "Request" => m.number \in 0..asked[p][p]
-  BY DEF Inv, State, Types, Announced
-<1> QED
-  BY <1>1 DEF EverybodyKnows, Wants, Next, Request, ReceiveRequest, ReceiveToken, Enter, Exit, Max
-
 LEMMA Counting == ASSUME Inv, CountedNext, NEW p \in Process, Counted(p) PROVE Counted(p)'
 <1>1. Next /\ overtaken'[p] = IF Enter(p) THEN 0
                               ELSE IF Entering /\ EverybodyKnows(p) THEN overtaken[p] + 1 ELSE overtaken[p]
@@ -55,30 +46,30 @@ LEMMA Counting == ASSUME Inv, CountedNext, NEW p \in Process, Counted(p) PROVE C
   BY Left(p) \in SUBSET Others(p), Left(p)' \in SUBSET Others(p), Sizes DEF Left
 <1>3. EverybodyKnows(p) => Cardinality(Left(p)') + One(Entering) =< Cardinality(Left(p))
   <2> HAVE EverybodyKnows(p)
-  <2>1. Entering => \E x \in Process : mode[x] # "critical" /\ mode'[x] = "critical"
-    BY DEF Entering, Enter, Inv, State, Types
-  <2>2. Left(p)' \in SUBSET Left(p) /\ (Entering => Left(p)' # Left(p))
-    BY <1>1, <2>1, Shrinks
+  <2>1. Left(p)' \in SUBSET Left(p) /\ (Entering => Left(p)' # Left(p))
+    BY <1>1, Shrinks DEF Entering
   <2> QED
-    BY <1>2, <2>2, FS_Subset DEF One
+    BY <1>2, <2>1, FS_Subset DEF One
 <1>4. /\ EverybodyKnows(p) => EverybodyKnows(p)' \/ (mode[p] = "requesting" /\ Has(p))' \/ Enter(p)
       /\ mode[p] = "requesting" /\ Has(p) => (mode[p] = "requesting" /\ Has(p))' \/ Enter(p)
       /\ Has(p)' => ~ EverybodyKnows(p)'
-  BY <1>1, StaysKnown, Waiting DEF EverybodyKnows, Wants
+  BY <1>1, Waiting DEF EverybodyKnows, Wants
 <1> QED
   BY <1>1, <1>2, <1>3, <1>4 DEF Counted, One
 
 THEOREM BoundedOvertaking == CountedSpec => []OvertakenOnceByEach
-<1> DEFINE I == Inv /\ \A p \in Process : Counted(p)
+<1> DEFINE I == \A p \in Process : Counted(p)
 <1>1. Init /\ overtaken = [p \in Process |-> 0] => I
-  BY InitialState, Sizes, \A p \in Process : Left(p) \in SUBSET Others(p) DEF Counted, Left
-<1>2. I /\ [CountedNext]_<<vars, overtaken>> => I'
+  BY Sizes, \A p \in Process : Left(p) \in SUBSET Others(p) DEF Counted, Left
+<1>2. Inv /\ I /\ [CountedNext]_<<vars, overtaken>> => I'
   <2>1. I /\ UNCHANGED <<vars, overtaken>> => \A p \in Process : Counted(p)'
-    BY DEF vars, Counted, EverybodyKnows, Wants, Has, Left
+    BY DEF vars, Counted, EverybodyKnows, Wants, Has, Left, Located
   <2> QED
-    BY <2>1, EachStep, Counting, CountedNext => Next DEF CountedNext
+    BY <2>1, Counting
 <1>3. I => OvertakenOnceByEach
   BY Basics DEF Counted, OvertakenOnceByEach
+<1>4. [CountedNext]_<<vars, overtaken>> => [Next]_vars
+  BY DEF CountedNext
 <1> QED
-  BY <1>1, <1>2, <1>3, PTL DEF CountedSpec
+  BY <1>1, <1>2, <1>3, <1>4, AlwaysInv, PTL DEF CountedSpec, Spec
 =============================================================================

@@ -5,14 +5,13 @@
 (*                                                                         *)
 (*   synod prove suzuki-kasami                                             *)
 (*                                                                         *)
-(* Suppose that p waits for ever. It sends nothing more, so its channels   *)
-(* drain and everybody learns of its request. From then on the set Left(p) *)
-(* of those that may still enter before p never grows, and each entry      *)
-(* removes one. So in the end nobody enters. But an idle process does not  *)
-(* keep the token while it knows of an open request, and a token under way *)
-(* arrives. So somebody does enter.                                        *)
+(* While p waits it sends nothing more, so its channels drain and          *)
+(* everybody learns of its request. From then on the set Left(p) of those  *)
+(* that may still enter before p never grows, and each entry removes one.  *)
+(* Entries go on, because an idle process does not keep the token while it *)
+(* knows of an open request, and a token under way arrives.                *)
 (***************************************************************************)
-EXTENDS SuzukiKasami_proof, ChannelSets_proof, RingGaps_proof, DistinctQueues_proof, Settling_proof
+EXTENDS SuzukiKasami_proof, ChannelSets_proof, RingGaps_proof, DistinctQueues_proof
 
 \* The specification says this in a comment.
 ASSUME NoneIsNoToken == NONE \notin Tokens
@@ -44,18 +43,17 @@ Announced ==
     /\ asked[q][p] = asked[p][p] \/ (asked[q][p] < asked[p][p] /\ Asking(asked[p][p]) \in Arriving(chan, p, q))
 
 \* The only token is t. It is on the way from f to y, or y has it if f = y.
-Located(has, c, f, y, t) ==
-  /\ f \in Process /\ y \in Process /\ t \in Tokens
-  /\ has = [p \in Process |-> IF p = y /\ f = y THEN t ELSE NONE]
-  /\ f # y => Carrying(t) \in Arriving(c, f, y)
-  /\ \A p, q \in Process : \A m \in Arriving(c, p, q) : m.type = "Token" => f # y /\ p = f /\ q = y /\ m = Carrying(t)
+Located(f, y, t) ==
+  /\ f \in Process /\ y \in Process /\ t \in Tokens /\ (f # y => Carrying(t) \in Arriving(chan, f, y))
+  /\ DOMAIN token = Process /\ \A p \in Process : token[p] = IF p = y /\ f = y THEN t ELSE NONE
+  /\ \A p, q \in Process : \A m \in Arriving(chan, p, q) :
+       m.type = "Token" => f # y /\ p = f /\ q = y /\ m = Carrying(t)
 
 \* The token shows a request as open exactly while its process waits, unless that one has the token.
-Accounts(f, y, t) ==
-  \A p \in Process :
-    IF mode[p] = "idle" THEN t.served[p] = asked[p][p]
-    ELSE IF p = y /\ f = y THEN t.served[p] =< asked[p][p]
-    ELSE mode[p] = "requesting" /\ t.served[p] < asked[p][p]
+Accounts(t) ==
+  \A p \in Process : IF mode[p] = "idle" THEN t.served[p] = asked[p][p]
+                     ELSE IF Has(p) THEN t.served[p] =< asked[p][p]
+                     ELSE mode[p] = "requesting" /\ t.served[p] < asked[p][p]
 
 \* Those in the token's queue are other processes that wait, each once.
 Lined(y, t) ==
@@ -63,10 +61,9 @@ Lined(y, t) ==
   /\ \A p \in Process : In(p, t.waiting) => p # y /\ mode[p] = "requesting"
 
 \* The token rests with an idle process only while that one knows of nobody who waits.
-Rests(f, y, t) == mode[y] = "idle" => f = y /\ t.waiting = << >> /\ \A p \in Process : asked[y][p] =< t.served[p]
+Rests(y, t) == mode[y] = "idle" => Has(y) /\ t.waiting = << >> /\ \A p \in Process : asked[y][p] =< t.served[p]
 
-State(f, y, t) ==
-  Types /\ Announced /\ Located(token, chan, f, y, t) /\ Accounts(f, y, t) /\ Lined(y, t) /\ Rests(f, y, t)
+State(f, y, t) == Types /\ Announced /\ Located(f, y, t) /\ Accounts(t) /\ Lined(y, t) /\ Rests(y, t)
 
 Inv == \E f, y, t : State(f, y, t)
 
@@ -80,22 +77,11 @@ Ahead(x, p, y, t) ==
      \/ IF Queued THEN \A i \in 1..Len(t.waiting) : t.waiting[i] = p => \E j \in 1..(i - 1) : t.waiting[j] = x
                   ELSE Hops(y, x) < Hops(y, p)
 
-Left(p) == {x \in Others(p) : mode[x] # "critical" /\ \E f, y, t : Located(token, chan, f, y, t) /\ Ahead(x, p, y, t)}
-
-\* A step takes the token t at y to the token u at z. Nobody gets ahead, and who leaves is no longer ahead.
-Closer(y, t, z, u) ==
-  \A p, x \in Process : EverybodyKnows(p) /\ x # p /\ Ahead(x, p, z, u) =>
-    Ahead(x, p, y, t) /\ (mode[x] = "critical" => mode'[x] = "critical")
-
-\* A process without the token sends only when it asks.
-Silent ==
-  \A p, q \in Process : ~ Has(p) /\ mode'[p] = mode[p] => \A m \in Arriving(chan', p, q) : m \in Arriving(chan, p, q)
-
-Step(y, t) == Silent /\ \E g, z, u : State(g, z, u)' /\ Closer(y, t, z, u)
-
-Receives(p, q) == \E m \in Arriving(chan, q, p) : ReceiveRequest(p, q, m) \/ ReceiveToken(p, q, m)
+Left(p) == {x \in Others(p) : mode[x] # "critical" /\ \E f, y, t : Located(f, y, t) /\ Ahead(x, p, y, t)}
 
 -----------------------------------------------------------------------------
+\* The line in which a process that leaves puts the others.
+
 LEMMA Basics ==
   /\ N \in Nat /\ \A p, q : <<p, q>> \in Edges <=> p \in Process /\ q \in Process /\ p # q
   /\ \A t \in Tokens : t # NONE /\ t.served \in [Process -> Nat] /\ t.waiting \in Seq(Process)
@@ -103,34 +89,19 @@ LEMMA Basics ==
   /\ \A n : Asking(n).type = "Request" /\ Asking(n).number = n
   BY ProcessAssumption, FS_CardinalityType, NoneIsNoToken DEF N, Edges, Tokens, Carrying, Asking
 
-LEMMA Hopping ==
-  \A y, z, p \in Process :
-    /\ Hops(y, p) \in 0..(N - 1) /\ (Hops(y, p) = 0 <=> y = p) /\ (Hops(y, z) = Hops(y, p) => z = p)
-    /\ Hops(z, p) = Hops(y, p) - Hops(y, z) + (IF Hops(y, z) =< Hops(y, p) THEN 0 ELSE N)
-<1> TAKE y, z, p \in Process
-<1>1. /\ N \in Nat /\ Rank[y] \in 0..(N - 1) /\ Rank[z] \in 0..(N - 1) /\ Rank[p] \in 0..(N - 1)
-      /\ (Rank[y] = Rank[p] => y = p) /\ (Rank[z] = Rank[p] => z = p)
-  BY RankAssumption, Basics
-<1> QED
-  BY <1>1, Gaps DEF Hops
-
 LEMMA AroundInOrder ==
   ASSUME NEW p \in Process
   PROVE  /\ Around(p) \in Seq(Process) /\ Len(Around(p)) = N - 1
-         /\ \A i \in 1..(N - 1) : Around(p)[i] \in Process /\ Hops(p, Around(p)[i]) = i
-<1>1. N \in Nat /\ Rank[p] \in 0..(N - 1)
-  BY RankAssumption, Basics
-<1>2. ASSUME NEW i \in 1..(N - 1) PROVE Around(p)[i] \in Process /\ Hops(p, Around(p)[i]) = i
-  <2>1. Around(p)[i] \in Process /\ Rank[Around(p)[i]] = (Rank[p] + i) % N
-    BY <1>1, Rank[p] + i \in 0..(2 * N), EveryPlaceIsTaken DEF Around
-  <2>2. (Rank[p] + i) % N = IF Rank[p] + i < N THEN Rank[p] + i ELSE Rank[p] + i - N
-    BY <1>1
-  <2> QED
-    BY <1>1, <2>1, <2>2 DEF Hops, Gap
-<1>3. Around(p) = [i \in 1..(N - 1) |-> Around(p)[i]]
-  BY DEF Around
+         /\ \A i \in 1..(N - 1) : Around(p)[i] \in Process \ {p} /\ Hops(p, Around(p)[i]) = i
+         /\ \A q \in Process \ {p} : Hops(p, q) \in 1..(N - 1) /\ Around(p)[Hops(p, q)] = q
+<1> N \in Nat /\ Rank[p] \in 0..(N - 1) /\ Around(p) = [i \in 1..(N - 1) |-> Around(p)[i]]
+  BY RankAssumption, Basics DEF Around
+<1>1. ASSUME NEW i \in 1..(N - 1) PROVE Around(p)[i] \in Process /\ Rank[Around(p)[i]] = (Rank[p] + i) % N
+  BY Rank[p] + i \in 0..(2 * N), EveryPlaceIsTaken DEF Around
+<1>2. ASSUME NEW i \in 1..(N - 1) PROVE Around(p)[i] \in Process \ {p} /\ Hops(p, Around(p)[i]) = i
+  BY <1>1, (Rank[p] + i) % N = IF Rank[p] + i < N THEN Rank[p] + i ELSE Rank[p] + i - N DEF Hops, Gap
 <1> QED
-  BY <1>1, <1>2, <1>3
+  BY <1>2, RankAssumption, Gaps DEF Hops
 
 \* The line l of p goes on from the queue of t with all others of whose open requests p knows, the nearest first.
 IsLine(l, p, t) ==
@@ -140,414 +111,226 @@ IsLine(l, p, t) ==
   /\ t.waiting = << >> => \A q \in Process : In(q, l) => Hops(p, Head(l)) =< Hops(p, q)
 
 LEMMA Lining ==
-  ASSUME Types, NEW p \in Process, NEW t \in Tokens, token[p] = t, Distinct(t.waiting)
-  PROVE  IsLine(Line(p), p, t)
+  ASSUME Types, NEW p \in Process, NEW t \in Tokens, token[p] = t, Distinct(t.waiting) PROVE IsLine(Line(p), p, t)
 <1> DEFINE w   == t.waiting
            new == Newcomers(p, asked[p], t)
-           IsNew(q) == asked[p][q] > t.served[q] /\ ~ In(q, w)
-<1>1. w \in Seq(Process) /\ N \in Nat /\ Line(p) = w \o new
-  BY Basics DEF Line, Newcomers
-<1>2. /\ Around(p) \in Seq(Process) /\ Len(Around(p)) = N - 1 /\ Distinct(Around(p))
-      /\ \A i \in 1..(N - 1) : Around(p)[i] \in Process \ {p} /\ Hops(p, Around(p)[i]) = i
-      /\ \A q \in Process \ {p} : Hops(p, q) \in 1..(N - 1) /\ Around(p)[Hops(p, q)] = q
-  BY <1>1, AroundInOrder, Hopping DEF Distinct
-<1>3. new \in Seq(Process) /\ \A i \in 1..Len(new) : new[i] # p /\ IsNew(new[i])
-  BY <1>1, <1>2 DEF Newcomers, In
+<1> w \in Seq(Process) /\ N \in Nat /\ Line(p) = w \o new /\ Around(p) \in Seq(Process) /\ Len(Around(p)) = N - 1
+  BY Basics, AroundInOrder DEF Line, Newcomers
+<1>1. new \in Seq(Process) /\ \A q \in Process : In(q, new) <=> q # p /\ asked[p][q] > t.served[q] /\ ~ In(q, w)
+  BY AroundInOrder, \A q \in Process \ {p} : In(q, Around(p)) DEF Newcomers, In
 \* The prover offers that SelectSeq repeats nothing only in a step that also speaks of sizes.
-<1>4. Distinct(new)
-  <2>1. /\ Around(p) \in Seq(Process) /\ Distinct(Around(p))
-        /\ Len(Around(p)) < Cardinality(Process) /\ IsFiniteSet(Process)
-    BY <1>1, <1>2, ProcessAssumption DEF N
-  <2> QED
-    BY ONLY <2>1 DEF Newcomers, Distinct
-<1>5. ASSUME NEW q \in Process \ {p}, IsNew(q) PROVE In(q, new)
-  <2>1. PICK k \in 1..Len(Around(p)) : Around(p)[k] = q /\ Around(p) \in Seq(Process) /\ w \in Seq(Process)
-    BY <1>1, <1>2
-  <2> QED
-    BY <1>5, <2>1 DEF Newcomers, In
-<1>6. PICK l \in Seq(Process) : /\ l = Line(p) /\ Len(l) = Len(w) + Len(new) /\ (w = << >> => l = new)
+<1>2. /\ Around(p) \in Seq(Process) /\ Distinct(Around(p))
+      /\ Len(Around(p)) < Cardinality(Process) /\ IsFiniteSet(Process)
+  BY AroundInOrder, ProcessAssumption DEF N, Distinct
+<1>3. Distinct(new)
+  BY ONLY <1>2 DEF Newcomers, Distinct
+<1>4. PICK l \in Seq(Process) : /\ l = Line(p) /\ Len(l) = Len(w) + Len(new) /\ (w = << >> => l = new)
                                 /\ \A i \in 1..Len(l) : l[i] = IF i =< Len(w) THEN w[i] ELSE new[i - Len(w)]
-  BY <1>1, <1>3
-<1>7. Distinct(l) /\ \A q : In(q, l) => In(q, w) \/ In(q, new)
-  BY <1>1, <1>3, <1>4, <1>6 DEF Distinct, In
-<1>8. \A q : In(q, w) \/ In(q, new) => In(q, l)
-  <2>1. \A i \in 1..Len(new) : i + Len(w) \in 1..Len(l) /\ l[i + Len(w)] = new[i]
-    BY <1>1, <1>3, <1>6
-  <2>2. \A i \in 1..Len(w) : i \in 1..Len(l) /\ l[i] = w[i]
-    BY <1>1, <1>3, <1>6
-  <2> QED
-    BY ONLY <2>1, <2>2 DEF In
-<1>9. \A q \in Process : In(q, new) <=> q # p /\ IsNew(q)
-  BY <1>3, <1>5 DEF In
-<1>10. ASSUME w = << >>, NEW q \in Process, In(q, new) PROVE Hops(p, Head(new)) =< Hops(p, q)
-  <2>1. asked[p] \in Counters /\ t \in [served : Counters, waiting : {<< >>}]
-    BY <1>10 DEF Types, Tokens, Counters, RequestNumber
-  <2>2. PICK k \in 1..(N - 1) : k = Hops(p, q) /\ asked[p][Around(p)[k]] > t.served[Around(p)[k]]
-    BY <1>2, <1>9, <1>10
-  <2>3. \E j \in 1..k : Head(new) = Around(p)[j]
-    BY <2>1, <2>2, SelectionKeepsOrder
-  <2> QED
-    BY <1>1, <1>2, <2>2, <2>3
+  BY <1>1
+<1>5. Distinct(l) /\ \A q : In(q, l) <=> In(q, w) \/ In(q, new)
+  BY <1>1, <1>3, <1>4, \A i \in 1..Len(new) : i + Len(w) \in 1..Len(l) /\ l[i + Len(w)] = new[i] DEF Distinct, In
+<1>6. ASSUME w = << >>, NEW q \in Process, In(q, new) PROVE \E j \in 1..Hops(p, q) : Head(new) = Around(p)[j]
+  BY <1>1, <1>6, asked[p] \in Counters, t \in [served : Counters, waiting : {<< >>}], AroundInOrder,
+     SelectionKeepsOrder DEF Types, Tokens, Counters, RequestNumber
 <1> QED
-  BY <1>1, <1>3, <1>6, <1>7, <1>8, <1>9, <1>10 DEF IsLine
-
-\* What nearly every step needs of the invariant.
-Facts(f, y, t) ==
-  /\ Types /\ Announced /\ Located(token, chan, f, y, t) /\ Accounts(f, y, t) /\ Lined(y, t) /\ Rests(f, y, t)
-  /\ f \in Process /\ y \in Process /\ t \in Tokens /\ t.served \in [Process -> Nat] /\ t.waiting \in Seq(Process)
-  /\ mode \in [Process -> {"idle", "requesting", "critical"}] /\ asked \in [Process -> [Process -> Nat]]
-  /\ \A p \in Process : (Has(p) <=> p = y /\ f = y) /\ (Has(p) => token[p] = t) /\ (mode[p] = "critical" => Has(p))
-  /\ \A p \in Process : EverybodyKnows(p) => /\ mode[p] = "requesting" /\ ~ Has(p)
-                                             /\ asked[y][p] > t.served[p] /\ mode[y] # "idle"
-
-LEMMA FactsHold == ASSUME NEW f, NEW y, NEW t, State(f, y, t) PROVE Facts(f, y, t)
-<1>1. /\ f \in Process /\ y \in Process /\ t \in Tokens /\ t.served \in [Process -> Nat] /\ t.waiting \in Seq(Process)
-      /\ \A p \in Process : (Has(p) <=> p = y /\ f = y) /\ (Has(p) => token[p] = t)
-  BY Basics DEF State, Located, Has
-<1> QED
-  BY <1>1 DEF State, Facts, Types, Modes, Accounts, Rests, EverybodyKnows, Wants
-
-LEMMA Receiving ==
-  ASSUME NEW f, NEW y, NEW t, State(f, y, t), NEW p \in Process, NEW q \in Process, Receives(p, q)
-  PROVE  Step(y, t) /\ Arriving(chan', q, p) # Arriving(chan, q, p)
-<1> Facts(f, y, t)
-  BY FactsHold
-<1> USE Basics DEF Facts
-<1>1. PICK m \in Arriving(chan, q, p) : ReceiveRequest(p, q, m) \/ ReceiveToken(p, q, m)
-  BY DEF Receives
-<1>2. PICK c : c = Received(chan, q, p, m) /\ HasSingleCopies(c, Edges) /\ Removes(chan, c, q, p, m) /\ p # q
-  BY ReceivingOnce, OnlyOverEdges DEF Types
-<1>3. CASE ReceiveToken(p, q, m)
-  <2>1. f = q /\ y = p /\ m = Carrying(t) /\ chan' = c /\ token' = [token EXCEPT ![p] = t] /\ UNCHANGED <<mode, asked>>
-    BY <1>2, <1>3 DEF ReceiveToken, Located
-  <2>2. Located(token', chan', y, y, t) /\ Announced'
-    BY <1>2, <2>1 DEF Located, Announced, Removes
-  <2>3. State(y, y, t)' /\ Closer(y, t, y, t)
-    BY <1>2, <2>1, <2>2 DEF State, Types, Accounts, Lined, Rests, Closer
-  <2> QED
-    BY <1>2, <2>1, <2>3 DEF Step, Silent, Removes
-<1>4. CASE ReceiveRequest(p, q, m)
-  <2> DEFINE gives == Has(p) /\ mode[p] = "idle" /\ asked'[p][q] > t.served[q]
-  <2>1. m.type = "Request" /\ m.number \in 0..asked[q][q] /\ asked[p][q] =< asked[q][q] /\ mode' = mode
-    BY <1>4 DEF ReceiveRequest, Announced
-  <2>2. /\ asked' \in [Process -> [Process -> Nat]]
-        /\ \A a, b \in Process :
-             asked'[a][b] = IF a = p /\ b = q /\ m.number > asked[p][q] THEN m.number ELSE asked[a][b]
-    BY <1>4, <2>1 DEF ReceiveRequest, Max
-  <2>3. IF gives THEN token' = [token EXCEPT ![p] = NONE] /\ chan' = Sent(c, p, q, Carrying(t))
-                 ELSE token' = token /\ chan' = c
-    BY <1>2, <1>4 DEF ReceiveRequest, Carrying
-  <2>4. CASE gives
-    <3>1. HasSingleCopies(chan', Edges) /\ Adds(c, chan', p, {q}, Carrying(t))
-      <4>1. \A x \in {q} : <<p, x>> \in Edges /\ Carrying(t) \notin Arriving(c, p, x)
-        BY <1>2, <2>4 DEF Located, Removes
-      <4> QED
-        BY <1>2, <2>3, <2>4, <4>1, SendingOnce
-    <3>2. Located(token', chan', p, q, t)
-      BY <1>2, <2>3, <2>4, <3>1 DEF Located, Adds, Removes
-    <3>3. Announced'
-      BY <1>2, <2>1, <2>2, <3>1 DEF Announced, Adds, Removes
-    <3>4. State(p, q, t)' /\ Closer(y, t, q, t)
-      BY <1>2, <2>1, <2>2, <2>4, <3>1, <3>2, <3>3, EmptyQueue DEF State, Types, Accounts, Lined, Rests, Closer
-    <3> QED
-      BY <1>2, <2>4, <3>1, <3>4 DEF Step, Silent, Adds, Removes
-  <2>5. CASE ~ gives
-    <3>1. Located(token', chan', f, y, t)
-      BY <1>2, <2>1, <2>3, <2>5 DEF Located, Removes
-    <3>2. Announced'
-      BY <1>2, <2>1, <2>2, <2>3, <2>5 DEF Announced, Removes
-    <3>3. State(f, y, t)' /\ Closer(y, t, y, t)
-      BY <1>2, <2>1, <2>2, <2>3, <2>5, <3>1, <3>2 DEF State, Types, Accounts, Lined, Rests, Closer
-    <3> QED
-      BY <1>2, <2>3, <2>5, <3>3 DEF Step, Silent, Removes
-  <2> QED
-    BY <2>4, <2>5
-<1> QED
-  BY <1>1, <1>3, <1>4
-
-LEMMA Requesting ==
-  ASSUME NEW f, NEW y, NEW t, State(f, y, t), NEW p \in Process, NEW n, Request(p, n)
-  PROVE  Step(y, t)
-<1> Facts(f, y, t)
-  BY FactsHold
-<1> USE Basics DEF Facts
-<1>1. /\ mode' \in [Process -> Modes] /\ mode[p] = "idle" /\ n = asked[p][p] + 1 /\ token' = token
-      /\ \A x \in Process : mode'[x] = IF x = p THEN "requesting" ELSE mode[x]
-      /\ asked' \in [Process -> [Process -> Nat]]
-      /\ \A a, b \in Process : asked'[a][b] = IF a = p /\ b = p /\ ~ Has(p) THEN n ELSE asked[a][b]
-  BY DEF Request, Modes
-<1>2. HasSingleCopies(chan', Edges) /\ IF Has(p) THEN chan' = chan ELSE Adds(chan, chan', p, Process \ {p}, Asking(n))
-  <2>1. \A q \in Process \ {p} : <<p, q>> \in Edges /\ Asking(n) \notin Arriving(chan, p, q)
-    BY <1>1 DEF Announced
-  <2>2. chan' = IF Has(p) THEN chan ELSE SentToAll(chan, p, Process \ {p}, Asking(n))
-    BY DEF Request, Others, Asking
-  <2> QED
-    BY <2>1, <2>2, SendingOnce DEF Types
-<1>3. Located(token', chan', f, y, t) /\ Silent
-  BY <1>1, <1>2 DEF Located, Adds, Silent
-<1>4. Announced'
-  BY <1>1, <1>2 DEF Announced, Adds
-<1>5. State(f, y, t)' /\ Closer(y, t, y, t)
-  BY <1>1, <1>2, <1>3, <1>4 DEF State, Types, Accounts, Lined, Rests, Closer
-<1> QED
-  BY <1>3, <1>5 DEF Step
+  BY <1>1, <1>4, <1>5, <1>6, AroundInOrder DEF IsLine
 
 \* With the queue or without it, the first of a line that contains p leaves fewer ahead of p.
 LEMMA Approaching ==
   ASSUME NEW y \in Process, NEW t \in Tokens, NEW l, IsLine(l, y, t), ~ In(y, l), ~ Queued => t.waiting = << >>,
          NEW u, Queued => u.waiting = Tail(l), NEW p \in Process, In(p, l), NEW x \in Process, Ahead(x, p, Head(l), u)
   PROVE  Ahead(x, p, y, t) /\ x # y
-<1>1. /\ l \in Seq(Process) /\ l # << >> /\ Head(l) \in Process /\ Head(l) = l[1] /\ In(Head(l), l)
-      /\ t.waiting \in Seq(Process) /\ y # p /\ Head(l) # p
+<1> /\ l \in Seq(Process) /\ l # << >> /\ Head(l) \in Process /\ Head(l) = l[1] /\ In(Head(l), l)
+    /\ t.waiting \in Seq(Process) /\ y # p /\ Head(l) # p /\ N \in Nat
   BY Basics DEF IsLine, In, Ahead
-<1>2. CASE Queued
-  <2>1. ASSUME NEW i \in 1..Len(l), l[i] = p PROVE \E j \in 1..(i - 1) : l[j] = x
-    <3>1. i - 1 \in 1..Len(Tail(l)) /\ Tail(l)[i - 1] = p
-      BY <1>1, <2>1
-    <3>2. x = l[1] \/ \E j \in 1..(i - 2) : Tail(l)[j] = x
-      BY <1>1, <1>2, <3>1 DEF Ahead
-    <3> QED
-      BY <1>1, <3>1, <3>2, \A j \in 1..(i - 2) : j + 1 \in 1..(i - 1) /\ l[j + 1] = Tail(l)[j]
-  <2>2. x # y
-    BY <1>1, <2>1 DEF In
-  <2> QED
-    BY <1>1, <1>2, <2>1, <2>2 DEF Ahead, IsLine
-<1>3. CASE ~ Queued
-  <2>1. Hops(y, Head(l)) =< Hops(y, p) /\ Head(l) # y
-    BY <1>1, <1>3 DEF IsLine
-  <2> QED
-    BY <1>1, <1>3, <2>1, N \in Nat, Basics, Hopping DEF Ahead
+<1>1. ASSUME Queued, NEW i \in 1..Len(l), l[i] = p PROVE \E j \in 1..(i - 1) : l[j] = x
+  BY <1>1, i - 1 \in 1..Len(Tail(l)) /\ Tail(l)[i - 1] = p,
+     \A j \in 1..(i - 2) : j + 1 \in 1..(i - 1) /\ l[j + 1] = Tail(l)[j] DEF Ahead
+<1>2. CASE ~ Queued
+  BY <1>2, Hops(y, Head(l)) =< Hops(y, p), RankAssumption DEF IsLine, Ahead, Hops, Gap
 <1> QED
-  BY <1>2, <1>3
+  BY <1>1, <1>2, Queued => x # y DEF Ahead, IsLine, In
 
-LEMMA Leaving == ASSUME NEW f, NEW y, NEW t, State(f, y, t), NEW p \in Process, Exit(p) PROVE Step(y, t)
-<1> Facts(f, y, t)
-  BY FactsHold
-<1> USE Basics DEF Facts
-<1>1. /\ p = y /\ f = y /\ token[p] = t /\ mode[p] = "critical" /\ asked' = asked /\ mode' \in [Process -> Modes]
-      /\ \A x \in Process : mode'[x] = IF x = p THEN "idle" ELSE mode[x]
-  BY DEF Exit, Modes
-<1>2. PICK l : l = Line(p) /\ IsLine(l, p, t)
-  BY <1>1, Lining DEF Lined
-<1>3. /\ l \in Seq(Process) /\ Distinct(l)
-      /\ \A q \in Process : /\ In(q, l) => q # p /\ mode[q] = "requesting"
-                            /\ q # p /\ asked[p][q] > t.served[q] => In(q, l)
-  BY <1>1, <1>2 DEF IsLine, Lined, Accounts, Announced
-<1> DEFINE served == [t.served EXCEPT ![p] = asked[p][p]]
-<1>4. served \in [Process -> Nat] /\ \A x \in Process : served[x] = IF x = p THEN asked[p][p] ELSE t.served[x]
-  OBVIOUS
-<1>5. CASE l = << >>
-  <2>1. PICK u \in Tokens : u = [t EXCEPT !.served = served] /\ u.served = served /\ u.waiting = t.waiting
-    BY <1>4 DEF Tokens
-  <2>2. token' = [token EXCEPT ![p] = u] /\ chan' = chan /\ t.waiting = << >>
-    BY <1>1, <1>2, <1>5, <2>1 DEF Exit, IsLine, Located
-  <2>3. Located(token', chan', y, y, u) /\ Announced'
-    BY <1>1, <2>2 DEF Located, Announced
-  <2> HIDE DEF served
-  <2>4. State(y, y, u)' /\ Closer(y, t, y, u)
-    BY <1>1, <1>3, <1>4, <1>5, <2>1, <2>2, <2>3, EmptyQueue DEF State, Types, Accounts, Lined, Rests, Closer
+-----------------------------------------------------------------------------
+\* What each step does.
+
+\* It takes the token t at y to the token u at z. Nobody gets ahead, and who leaves is no longer ahead.
+Closer(y, t, z, u) ==
+  \A p, x \in Process : EverybodyKnows(p) /\ x # p /\ Ahead(x, p, z, u) =>
+    Ahead(x, p, y, t) /\ (mode[x] = "critical" => mode'[x] = "critical")
+
+\* A process sends only when it asks or leaves, or when it is idle and has the token.
+Silent ==
+  \A p, q \in Process : mode'[p] = mode[p] /\ ~ (mode[p] = "idle" /\ Has(p)) =>
+    Arriving(chan', p, q) \subseteq Arriving(chan, p, q)
+
+Moves(y, t, g, z, u) == State(g, z, u)' /\ Closer(y, t, z, u) /\ Silent
+
+Receives(p, q) == \E m \in Arriving(chan, q, p) : ReceiveRequest(p, q, m) \/ ReceiveToken(p, q, m)
+
+LEMMA Handing ==
+  ASSUME NEW c, HasSingleCopies(c, Edges), NEW p \in Process, NEW q \in Process, p # q,
+         NEW m, m \notin Arriving(c, p, q)
+  PROVE  HasSingleCopies(Sent(c, p, q, m), Edges) /\ Adds(c, Sent(c, p, q, m), p, {q}, m)
+  BY \A x \in {q} : <<p, x>> \in Edges /\ m \notin Arriving(c, p, x), SendingOnce DEF Edges
+
+LEMMA Stepping ==
+  ASSUME NEW f, NEW y, NEW t, State(f, y, t), [Next]_vars PROVE \E g, z, u : Moves(y, t, g, z, u)
+<1> USE Basics DEF State, Types, Modes, Has, Wants, EverybodyKnows, Adds, Removes
+<1> /\ f \in Process /\ y \in Process /\ t \in Tokens /\ t.served \in [Process -> Nat]
+    /\ DOMAIN token = Process /\ \A p \in Process : token[p] = IF p = y /\ f = y THEN t ELSE NONE
+  BY DEF Located
+<1>1. ASSUME UNCHANGED vars \/ \E p \in Process : Enter(p) PROVE Moves(y, t, f, y, t)
+  BY <1>1 DEF vars, Enter, Moves, Announced, Located, Accounts, Lined, Rests, Closer, Silent
+<1>2. ASSUME NEW p \in Process, NEW n, Request(p, n) PROVE Moves(y, t, f, y, t)
+  <2>1. Has(p) \/ (chan' = SentToAll(chan, p, Others(p), Asking(n))
+                   /\ \A q \in Others(p) : <<p, q>> \in Edges /\ Asking(n) \notin Arriving(chan, p, q))
+    BY <1>2 DEF Request, Announced, Others, Asking
+  <2>2. Has(p) \/ (HasSingleCopies(chan', Edges) /\ Adds(chan, chan', p, Others(p), Asking(n)))
+    BY <2>1, SendingOnce
   <2> QED
-    BY <2>2, <2>4 DEF Step, Silent
-<1>6. CASE l # << >>
-  <2> DEFINE z == Head(l)
-  <2>0. PICK u : u = [served |-> served, waiting |-> IF Queued THEN Tail(l) ELSE << >>]
+    BY <1>2, <2>2 DEF Request, Others, Moves, Announced, Located, Accounts, Lined, Rests, Closer, Silent
+<1>3. ASSUME NEW p \in Process, NEW q \in Process, NEW m \in Arriving(chan, q, p),
+             ReceiveRequest(p, q, m) \/ ReceiveToken(p, q, m)
+      PROVE  \E g, z : Moves(y, t, g, z, t)
+  <2>1. PICK c : c = Received(chan, q, p, m) /\ HasSingleCopies(c, Edges) /\ Removes(chan, c, q, p, m) /\ p # q
+    BY ReceivingOnce, OnlyOverEdges
+  <2>2. ASSUME ReceiveToken(p, q, m) PROVE Moves(y, t, y, y, t)
+    BY <2>1, <2>2 DEF ReceiveToken, Moves, Announced, Located, Accounts, Lined, Rests, Closer, Silent
+  <2> DEFINE gives == Has(p) /\ mode[p] = "idle" /\ asked'[p][q] > t.served[q]
+  <2>3. ASSUME ReceiveRequest(p, q, m), ~ gives PROVE Moves(y, t, f, y, t)
+    BY <2>1, <2>3 DEF ReceiveRequest, Max, Moves, Announced, Located, Accounts, Lined, Rests, Closer, Silent
+  <2>4. ASSUME ReceiveRequest(p, q, m), gives PROVE Moves(y, t, p, q, t)
+    <3>1. chan' = Sent(c, p, q, Carrying(t)) /\ Carrying(t) \notin Arriving(c, p, q)
+      BY <2>1, <2>4 DEF ReceiveRequest, Carrying, Located
+    <3>2. HasSingleCopies(chan', Edges) /\ Adds(c, chan', p, {q}, Carrying(t))
+      BY <2>1, <3>1, Handing
+    <3> QED
+      BY <2>1, <2>4, <3>2, EmptyQueue
+         DEF ReceiveRequest, Max, Moves, Announced, Located, Accounts, Lined, Rests, Closer, Silent
+  <2> QED
+    BY <1>3, <2>2, <2>3, <2>4
+<1>4. ASSUME NEW p \in Process, Exit(p) PROVE \E z, u : Moves(y, t, y, z, u)
+  <2>1. p = y /\ f = y /\ mode[p] = "critical" /\ asked' = asked /\ mode' = [mode EXCEPT ![p] = "idle"]
+    BY <1>4 DEF Exit, Accounts
+  <2>2. PICK l : l = Line(p) /\ IsLine(l, p, t)
+    BY <2>1, Lining DEF Lined
+  <2>3. /\ l \in Seq(Process) /\ Distinct(l) /\ (l = << >> => t.waiting = << >>)
+        /\ \A q \in Process : /\ In(q, l) => q # p /\ mode[q] = "requesting"
+                              /\ q # p /\ asked[p][q] > t.served[q] => In(q, l)
+    BY <2>1, <2>2 DEF IsLine, Lined, Accounts, Announced
+  <2>4. PICK u : u = [served  |-> [t.served EXCEPT ![p] = asked[p][p]],
+                      waiting |-> IF Queued /\ l # << >> THEN Tail(l) ELSE << >>]
     OBVIOUS
-  <2>1. /\ z \in Process /\ z # p /\ mode[z] = "requesting"
-        /\ u \in Tokens /\ u.served = served /\ u.waiting = (IF Queued THEN Tail(l) ELSE << >>)
-        /\ Distinct(u.waiting) /\ \A q : In(q, u.waiting) => In(q, l) /\ q # z
-    BY <1>3, <1>4, <1>6, <2>0, Advancing, EmptyQueue DEF Tokens
-  <2>2. token' = [token EXCEPT ![p] = NONE] /\ chan' = Sent(chan, p, z, Carrying(u))
-    BY <1>1, <1>2, <1>6, <2>0 DEF Exit, Carrying
-  <2> HIDE DEF served
-  <2>3. HasSingleCopies(chan', Edges) /\ Adds(chan, chan', p, {z}, Carrying(u))
-    <3>1. \A x \in {z} : <<p, x>> \in Edges /\ Carrying(u) \notin Arriving(chan, p, x)
-      BY <1>1, <2>1 DEF Located
+  <2>5. u \in Tokens /\ Distinct(u.waiting) /\ \A q : In(q, u.waiting) => In(q, l) /\ q # Head(l)
+    BY <2>3, <2>4, Advancing, EmptyQueue DEF Tokens
+  <2>6. ASSUME l = << >> PROVE Moves(y, t, y, y, u)
+    <3>1. token' = [token EXCEPT ![p] = u] /\ chan' = chan
+      BY <1>4, <2>1, <2>2, <2>3, <2>4, <2>6 DEF Exit, Tokens
     <3> QED
-      BY <2>2, <3>1, SendingOnce DEF Types
-  <2>4. Located(token', chan', p, z, u) /\ Announced' /\ Silent
-    BY <1>1, <2>1, <2>2, <2>3 DEF Located, Announced, Silent, Adds
-  <2>5. State(p, z, u)'
-    BY <1>1, <1>3, <1>4, <2>1, <2>3, <2>4 DEF State, Types, Accounts, Lined, Rests
-  <2>6. Closer(y, t, z, u)
-    BY <1>1, <1>2, <1>3, <2>1, Approaching DEF Closer, Lined
+      BY <2>1, <2>3, <2>4, <2>5, <2>6, <3>1, EmptyQueue
+         DEF Moves, Announced, Located, Accounts, Lined, Rests, Closer, Silent
+  <2>7. ASSUME NEW z \in Process, z = Head(l), In(z, l) PROVE Moves(y, t, y, z, u)
+    <3>1. /\ token' = [token EXCEPT ![p] = NONE] /\ chan' = Sent(chan, p, z, Carrying(u)) /\ l # << >>
+          /\ p # z /\ Carrying(u) \notin Arriving(chan, p, z)
+      BY <1>4, <2>1, <2>2, <2>3, <2>4, <2>7, EmptyQueue DEF Exit, Carrying, Located
+    <3>2. HasSingleCopies(chan', Edges) /\ Adds(chan, chan', p, {z}, Carrying(u))
+      BY <2>7, <3>1, Handing
+    <3>3. Closer(y, t, z, u)
+      BY <2>1, <2>2, <2>3, <2>4, <2>7, <3>1, Approaching DEF Closer, Lined, Accounts
+    <3> QED
+      BY <2>1, <2>3, <2>4, <2>5, <2>7, <3>1, <3>2, <3>3 DEF Moves, Announced, Located, Accounts, Lined, Rests, Silent
   <2> QED
-    BY <2>4, <2>5, <2>6 DEF Step
+    BY <2>3, <2>6, <2>7, Advancing
 <1> QED
-  BY <1>5, <1>6
-
-LEMMA Stepping == ASSUME NEW f, NEW y, NEW t, State(f, y, t), [Next]_vars PROVE Step(y, t)
-<1>1. CASE UNCHANGED vars \/ \E p \in Process : Enter(p)
-  <2>1. State(f, y, t)' /\ Closer(y, t, y, t) /\ Silent
-    BY <1>1, FactsHold DEF vars, Enter, Facts, State, Types, Modes, Announced, Accounts, Lined, Rests, Closer, Silent
-  <2> QED
-    BY <2>1 DEF Step
-<1> QED
-  BY <1>1, Requesting, Receiving, Leaving DEF Next, Receives
-
-LEMMA InitialState == Init => Inv
-<1> HAVE Init
-<1>1. PICK y \in Process : Rank[y] = 0
-  <2>1. N \in Nat \ {0}
-    BY ProcessAssumption, FS_CardinalityType, FS_EmptySet DEF N
-  <2> QED
-    BY <2>1, 0 \in 0..(2 * N) /\ 0 % N = 0, EveryPlaceIsTaken
-<1> DEFINE t == [served |-> [q \in Process |-> 0], waiting |-> << >>]
-<1>2. HasSingleCopies(chan, Edges) /\ \A p, q : Arriving(chan, p, q) = {}
-  BY NoneAtFirst DEF Init, Edges
-<1>3. Located(token, chan, y, y, t)
-  BY <1>1, <1>2, RankAssumption DEF Init, Located, Tokens
-<1>4. State(y, y, t)
-  BY <1>2, <1>3, EmptyQueue DEF Init, State, Types, Modes, Announced, Accounts, Lined, Rests
-<1> QED
-  BY <1>4 DEF Inv
+  BY <1>1, <1>2, <1>3, <1>4 DEF Next
 
 LEMMA EachStep == Inv /\ [Next]_vars => Inv' /\ Silent
-  BY Stepping DEF Inv, Step
+  BY Stepping DEF Inv, Moves
 
 LEMMA AlwaysInv == Spec => []Inv
-  BY InitialState, EachStep, PTL DEF Spec
-
-LEMMA OnePlace ==
-  ASSUME NEW has, NEW c, NEW f, NEW y, NEW t, Located(has, c, f, y, t), NEW g, NEW z, NEW u, Located(has, c, g, z, u)
-  PROVE  z = y /\ u = t
-  BY Basics, has[y] = (IF f = y THEN t ELSE NONE), has[z] = (IF g = z THEN u ELSE NONE) DEF Located
+<1> DEFINE t == [served |-> [q \in Process |-> 0], waiting |-> << >>]
+<1>1. PICK y \in Process : Rank[y] = 0
+  BY ProcessAssumption, N \in Nat \ {0}, 0 \in 0..(2 * N) /\ 0 % N = 0, EveryPlaceIsTaken DEF N
+<1>2. Init => State(y, y, t)
+  BY <1>1, NoneAtFirst, RankAssumption, EmptyQueue, NoneIsNoToken, t \in Tokens
+     DEF Init, Edges, Tokens, State, Types, Modes, Announced, Located, Accounts, Lined, Rests, Has
+<1>3. Init => Inv
+  BY <1>2 DEF Inv
+<1> QED
+  BY <1>3, EachStep, PTL DEF Spec
 
 \* Once everybody knows of p's request, each entry of another uses up one of those that are left.
 LEMMA Shrinks ==
   ASSUME Inv, [Next]_vars, NEW p \in Process, EverybodyKnows(p)
-  PROVE  /\ Left(p)' \subseteq Left(p)
-         /\ \A x \in Process : mode[x] # "critical" /\ mode'[x] = "critical" => x \in Left(p) /\ x \notin Left(p)'
-<1>1. PICK f, y, t : State(f, y, t)
-  BY DEF Inv
-<1>2. PICK g, z, u : Located(token', chan', g, z, u) /\ Closer(y, t, z, u)
-  BY <1>1, Stepping DEF Step, State
-<1>3. Facts(f, y, t)
-  BY <1>1, FactsHold
-<1>4. \A x \in Process : mode[x] # "critical" /\ mode'[x] = "critical" => Has(x)
-  BY <1>3 DEF Facts, Next, vars, Request, ReceiveRequest, ReceiveToken, Enter, Exit
-<1>5. Left(p)' \subseteq Left(p)
-  BY <1>2, <1>3, OnePlace DEF Facts, Left, Closer, Others
+  PROVE  Left(p)' \subseteq Left(p) /\ \A x \in Process : Enter(x) => x \in Left(p) /\ x \notin Left(p)'
+<1>1. PICK f, y, t, g, z, u : Types /\ Located(f, y, t) /\ Located(g, z, u)' /\ Closer(y, t, z, u)
+  BY Stepping DEF Inv, Moves, State
+<1>2. \A h, x, v : Located(h, x, v)' => x = z /\ v = u
+  BY <1>1, Basics DEF Located
+<1>3. \A x \in Process : Enter(x) => x = y /\ x # p /\ mode[x] # "critical" /\ mode'[x] = "critical"
+  BY <1>1 DEF Enter, Types, Located, EverybodyKnows, Wants, Has
 <1> QED
-  BY <1>3, <1>4, <1>5, Ahead(y, p, y, t) \/ y = p DEF Facts, Left, Others, Ahead
+  BY <1>1, <1>2, <1>3, y # p => Ahead(y, p, y, t) DEF Left, Closer, Others, Ahead
 
+\* Until p enters, it waits, keeps the token if it has it, and its request stays known.
 LEMMA Waiting ==
-  ASSUME NEW p \in Process
-  PROVE  Inv /\ [Next]_vars =>
-           /\ mode[p] = "requesting" => ((mode[p] = "requesting")' /\ (Has(p) => Has(p)')) \/ Enter(p)
-           /\ ~ Has(p) /\ (mode[p] = "requesting" \/ ~ (mode[p] = "requesting")') => mode'[p] = mode[p]
-<1> HAVE Inv /\ [Next]_vars
-<1>1. PICK f, y, t : Facts(f, y, t)
-  BY FactsHold DEF Inv
-<1>2. /\ DOMAIN mode = Process /\ DOMAIN token = Process /\ (mode[p] = "critical" => Has(p))
-      /\ \A q \in Process : \A m \in Arriving(chan, q, p) : m.type = "Token" => ~ Has(p)
-  BY <1>1 DEF Facts, Located
-<1> QED
-  BY <1>2 DEF Has, Next, vars, Request, ReceiveRequest, ReceiveToken, Enter, Exit
+  ASSUME Inv, [Next]_vars, NEW p \in Process
+  PROVE  /\ mode[p] = "requesting" /\ ~ Enter(p) => mode'[p] = "requesting" /\ (Has(p) => Has(p)')
+         /\ EverybodyKnows(p) => EverybodyKnows(p)' \/ Has(p)'
+         /\ mode'[p] = "critical" => mode[p] = "critical" \/ Enter(p)
+         /\ mode[p] = "critical" => mode'[p] # "requesting"
+  BY Basics DEF Inv, State, Types, Announced, Located, EverybodyKnows, Wants, Has, Next, vars, Request, ReceiveRequest,
+                ReceiveToken, Enter, Exit, Max
 
 -----------------------------------------------------------------------------
-Drained(p) == \A q \in Process : Arriving(chan, p, q) = {}
+\* Until everybody knows of the request of p, only its own channels matter.
+Matters(p, q) == EverybodyKnows(p) \/ (q = p /\ ~ Has(p))
 
-LEMMA Drains == ASSUME NEW p \in Process PROVE FairSpec /\ <>[]~ Has(p) => <>[]Drained(p)
-<1>1. ASSUME NEW q \in Process PROVE FairSpec /\ <>[]~ Has(p) => <>[](Arriving(chan, p, q) = {})
-  <2> DEFINE U == Arriving(chan, p, q)
-             r == Cardinality(U)
-             Asks == mode[p] = "requesting"
-  <2>1. <>[](r \in Nat) /\ <>[][r' < r]_r => <>[][FALSE]_r
-    BY NumberSettles
-  <2>2. Inv => IsFiniteSet(U) /\ r \in Nat
-    BY FS_CardinalityType DEF Inv, State, Types, HasSingleCopies
-  <2>3. Inv /\ [Next]_vars /\ ~ Has(p) /\ (Asks \/ ~ Asks') => [r' < r]_r /\ (UNCHANGED r => UNCHANGED U)
-    <3> HAVE Inv /\ [Next]_vars /\ ~ Has(p) /\ (Asks \/ ~ Asks')
-    <3>1. U' \in SUBSET U /\ IsFiniteSet(U)
-      BY <2>2, Waiting, EachStep DEF Silent
-    <3> QED
-      BY ONLY <3>1, FS_Subset, FS_CardinalityType
-  <2>4. Inv /\ [Next]_vars /\ ~ Has(p) /\ Asks => Asks'
-    BY Waiting DEF Enter
-  <2>5. Spec /\ <>[]~ Has(p) => <>[][FALSE]_U
-    BY <2>1, <2>2, <2>3, <2>4, AlwaysInv, PTL DEF Spec
-  <2>6. Inv /\ Receives(q, p) => <<Receives(q, p)>>_vars /\ ~ UNCHANGED U
-    BY Receiving DEF Inv, vars
-  <2>7. Inv /\ ~ (U = {}) => q # p /\ ENABLED <<Receives(q, p)>>_vars
-    <3>1. Inv /\ ~ (U = {}) => q # p /\ \E m \in U : m.type \in {"Request", "Token"}
-      BY OnlyOverEdges, Basics DEF Inv, State, Types, Announced
-    <3>2. Inv /\ ~ (U = {}) => ENABLED (Inv /\ Receives(q, p))
-      BY <3>1, ExpandENABLED DEF Receives, ReceiveRequest, ReceiveToken
-    <3> QED
-      BY <2>6, <3>1, <3>2, ENABLEDaxioms
-  <2>8. FairSpec /\ q # p => WF_vars(Receives(q, p))
-    BY DEF FairSpec, Fairness, Receives, Others
-  <2>9. UNCHANGED U /\ U = {} => (U = {})'
-    OBVIOUS
-  <2> QED
-    BY <2>5, <2>6, <2>7, <2>8, <2>9, AlwaysInv, PTL DEF FairSpec
-<1> QED
-  BY <1>1, IsFiniteSet(Process), ProcessAssumption, EventuallyAll DEF Drained
+\* What x can do without an entry: leave, and then ask.
+Steps(x) == IF mode[x] = "critical" THEN 2 ELSE IF mode[x] = "idle" THEN 1 ELSE 0
 
-LEMMA UsesTheToken ==
-  ASSUME NEW p \in Process
-  PROVE  FairSpec => ((mode[p] = "requesting" /\ Has(p)) ~> mode[p] = "critical") /\ []<>~ (mode[p] = "critical")
-<1> DEFINE Asks   == mode[p] = "requesting"
-           Inside == mode[p] = "critical"
-<1>1. Inv /\ [Next]_vars /\ Asks /\ Has(p) => (Asks' /\ Has(p)') \/ Enter(p)
-  BY Waiting
-<1>2. Inv => (Enter(p) => Inside') /\ (Exit(p) => ~ Inside')
-  BY DEF Inv, State, Types, Enter, Exit
-<1>3. /\ Inv /\ Asks /\ Has(p) => ENABLED <<Enter(p)>>_vars
-      /\ Inv /\ Inside => ENABLED <<Exit(p)>>_vars
-  <2>1. Inv => DOMAIN mode = Process
-    BY DEF Inv, State, Types
-  <2> QED
-    BY <2>1, ExpandENABLED DEF Enter, Exit, vars
-<1>4. FairSpec => Spec /\ WF_vars(Enter(p)) /\ WF_vars(Exit(p))
-  BY DEF FairSpec, Fairness
-<1> QED
-  BY <1>1, <1>2, <1>3, <1>4, AlwaysInv, PTL DEF Spec
+\* The token comes, or the request becomes known, or another process enters, or leaves or asks, or a message arrives.
+NoStarvation_Rank(p) ==
+  <<~ Has(p), Wants(p) /\ ~ EverybodyKnows(p), {x \in Process : EverybodyKnows(p) /\ x \in Left(p)},
+    [x \in Process |-> IF EverybodyKnows(p) THEN Steps(x) ELSE 0],
+    [q, r \in Process |-> {m \in Arriving(chan, q, r) : Matters(p, q)}]>>
 
-\* If p waited for ever, in the end nobody would enter, and so nobody would have the token.
-LEMMA Overtakes ==
-  ASSUME NEW p \in Process, NEW x \in Process
-  PROVE  FairSpec /\ <>[]EverybodyKnows(p) => <>[]~ Has(x)
-<1> DEFINE L      == Left(p)
-           Inside == mode[x] = "critical"
-<1>1. <>[](L \subseteq Process) /\ <>[][L' \subseteq L]_L => <>[][FALSE]_L
-  BY IsFiniteSet(Process), ProcessAssumption, ShrinkingSettles
-<1>2. L \subseteq Process
-  BY DEF Left, Others
-<1>3. Inv /\ [Next]_vars /\ EverybodyKnows(p) => [L' \subseteq L]_L /\ (UNCHANGED L /\ Inside' => Inside)
-  BY Shrinks
-<1>4. Inv /\ EverybodyKnows(p) /\ Has(x) => mode[x] = "requesting" \/ Inside
-  BY FactsHold DEF Inv, Facts
-<1>5. FairSpec => ((mode[x] = "requesting" /\ Has(x)) ~> Inside) /\ []<>~ Inside
-  BY UsesTheToken
+NoStarvation_Helpful(p) ==
+  \/ \E x \in Process : ((x = p \/ EverybodyKnows(p)) /\ Enter(x)) \/ (EverybodyKnows(p) /\ Exit(x))
+  \/ \E q, r \in Process : Matters(p, q) /\ Arriving(chan, q, r) # {} /\ Receives(r, q)
+
+LEMMA Receiving ==
+  ASSUME Inv, NEW p \in Process, NEW q \in Process, Receives(p, q)
+  PROVE  ~ (Arriving(chan, q, p) \subseteq Arriving(chan', q, p))
+<1>1. PICK m \in Arriving(chan, q, p) : ReceiveRequest(p, q, m) \/ ReceiveToken(p, q, m)
+  BY DEF Receives
+<1>2. PICK c : c = Received(chan, q, p, m) /\ Removes(chan, c, q, p, m) /\ p # q
+  BY ReceivingOnce, OnlyOverEdges, Basics DEF Inv, State, Types
 <1> QED
-  BY <1>1, <1>2, <1>3, <1>4, <1>5, AlwaysInv, PTL DEF FairSpec, Spec
+  BY <1>1, <1>2, \A x : Arriving(Sent(c, p, q, x), q, p) = Arriving(c, q, p)
+     DEF ReceiveRequest, ReceiveToken, Removes, Sent, Arriving
+
+LEMMA CanReceive ==
+  ASSUME NEW p \in Process, NEW q \in Process
+  PROVE  Inv /\ Arriving(chan, q, p) # {} => ENABLED <<Receives(p, q)>>_vars
+<1>1. Inv => \A m \in Arriving(chan, q, p) : m.type \in {"Request", "Token"}
+  BY DEF Inv, State, Announced
+<1>2. Inv /\ Arriving(chan, q, p) # {} => ENABLED (Inv /\ Receives(p, q))
+  BY <1>1, ExpandENABLED DEF Receives, ReceiveRequest, ReceiveToken
+<1> QED
+  BY <1>2, Receiving, Inv /\ Receives(p, q) => <<Receives(p, q)>>_vars, ENABLEDaxioms DEF vars
+
+\* A request is known or under way. The token is under way or held, and not by an idle process that knows of a request.
+LEMMA Somewhere ==
+  Inv => /\ \A p \in Process : Wants(p) => EverybodyKnows(p) \/ \E q \in Others(p) : Arriving(chan, p, q) # {}
+         /\ \E y \in Process : Has(y) \/ \E f \in Others(y) : Arriving(chan, f, y) # {}
+         /\ \A p, y \in Process : EverybodyKnows(p) /\ Has(y) => mode[y] # "idle"
+         /\ mode \in [Process -> Modes] /\ \A p, q \in Process : IsFiniteSet(Arriving(chan, p, q))
+  BY Basics DEF Inv, State, Types, HasSingleCopies, Announced, Located, Accounts, Rests, EverybodyKnows, Wants, Has,
+                Others
 
 THEOREM NoStarvation == FairSpec => StarvationFreedom
-<1> SUFFICES ASSUME NEW p \in Process PROVE FairSpec => (mode[p] = "requesting" ~> mode[p] = "critical")
-  BY DEF StarvationFreedom
-<1> DEFINE Away(x) == ~ Has(x) /\ Drained(x)
-<1>1. FairSpec /\ <>[]Wants(p) => <>[]EverybodyKnows(p)
-  <2>1. Inv /\ Wants(p) /\ Drained(p) => EverybodyKnows(p)
-    BY DEF Inv, State, Announced, Drained, EverybodyKnows
-  <2>2. FairSpec /\ <>[]~ Has(p) => <>[]Drained(p)
-    BY Drains
-  <2> QED
-    BY <2>1, <2>2, AlwaysInv, PTL DEF FairSpec, Wants
-<1>2. FairSpec /\ <>[]EverybodyKnows(p) => <>[](\A x \in Process : Away(x))
-  <2>1. ASSUME NEW x \in Process PROVE FairSpec /\ <>[]EverybodyKnows(p) => <>[]Away(x)
-    <3>1. FairSpec /\ <>[]EverybodyKnows(p) => <>[]~ Has(x) /\ <>[]Drained(x)
-      BY Overtakes, Drains
-    <3> QED
-      BY <3>1, PTL
-  <2> QED
-    BY <2>1, IsFiniteSet(Process), ProcessAssumption, EventuallyAll
-<1>3. Inv => ~ \A x \in Process : Away(x)
-  BY FactsHold DEF Inv, Facts, Located, Drained
-<1>4. Inv /\ [Next]_vars /\ mode[p] = "requesting" => (mode[p] = "requesting")' \/ Has(p)
-  BY Waiting DEF Enter
-<1>5. FairSpec => ((mode[p] = "requesting" /\ Has(p)) ~> mode[p] = "critical")
-  BY UsesTheToken
-<1> QED
-  BY <1>1, <1>2, <1>3, <1>4, <1>5, AlwaysInv, PTL DEF FairSpec, Spec, Wants
+  BY AlwaysInv, EachStep, Shrinks, Waiting, Receiving, CanReceive, Somewhere, ProcessAssumption
+     DEF Silent, Matters, Steps, EverybodyKnows, Wants, Has, Enter, Exit, Receives, Others, Modes, vars
 =============================================================================
