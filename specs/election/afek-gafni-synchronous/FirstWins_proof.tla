@@ -34,6 +34,7 @@ Types ==
   /\ status \in [Node -> {"asleep", "candidate", "passive", "elected"}] /\ level \in [Node -> Nat]
   /\ DOMAIN owner = Node /\ DOMAIN leader = Node
 
+\* A candidate has made passive the nodes of its earlier batches, and a winner all others.
 Nodes(r) ==
   \A a \in Node :
     /\ ~ Awake(a) => level[a] = 0 /\ leader[a] = NONE /\ owner[a] = NONE /\ (Together => r[a] = 0)
@@ -42,6 +43,7 @@ Nodes(r) ==
                                   /\ \A b \in Node \ {a} : Pos(a, b) =< Asked(Even(a)) => status[b] = "passive"
     /\ status[a] = "elected" => \A b \in Node \ {a} : status[b] = "passive"
 
+\* The requests of a candidate and their answers belong to its last batch, and to the rounds of that batch.
 Traffic(r) ==
   \A a, b \in Node, n \in Nat : \A m : Carries(net, r, a, b, n, m) =>
     /\ Awake(a) /\ n > 0
@@ -56,6 +58,7 @@ General(r) == Types /\ InRounds(net, r, Node, Messages) /\ Nodes(r) /\ Traffic(r
 \* A claim of level l and identity i in round n does not beat that of the champion.
 Below(w, k, n, l, i) == n > k + l \/ (n = k + l /\ i =< id[w])
 
+\* The champion stays in the running, and no claim beats its own.
 Leads(r, w, k) ==
   /\ status[w] \in {"candidate", "elected"} /\ r[w] = k + level[w] /\ level[w] =< 2 * N /\ owner[w] = id[w]
   /\ Together => k = 1 /\ \A p \in Node : Awake(p) => id[p] =< id[w]
@@ -67,6 +70,7 @@ Leads(r, w, k) ==
 Reached(r, w, b) ==
   status[w] = "elected" \/ Pos(w, b) =< Asked(Even(w)) \/ (InBatch(w, b, Even(w)) /\ r[b] > When(r, w))
 
+\* It owns exactly the nodes that it has reached. For its last batch, the request or the answer is under way.
 Captures(r, w, k) ==
   \A b \in Node \ {w} :
     /\ IF Reached(r, w, b) THEN status[b] = "passive" /\ owner[b] = id[w] /\ (leader[b] = NONE => r[b] = k + level[b])
@@ -75,6 +79,7 @@ Captures(r, w, k) ==
          IF r[b] =< When(r, w) THEN Carries(net, r, w, b, When(r, w), Capture(Even(w), id[w]))
                                ELSE Carries(net, r, b, w, When(r, w) + 1, Accept)
 
+\* A node knows the leader exactly when the champion's announcement has reached it.
 Tells(r, w) ==
   \A b \in Node :
     IF status[w] = "candidate" THEN leader[b] = NONE
@@ -106,14 +111,11 @@ LEMMA Doubling ==
   <2> HIDE DEF P
   <2> QED
     BY <1>1, NatInduction
-<1>3. ASSUME NEW l \in Nat
-      PROVE  Asked(l) \in 0..(N - 1) /\ Asked(l) =< Asked(l + 2) /\ (Asked(l) < N - 1 => l < 2 * N)
+<1>3. ASSUME NEW l \in Nat PROVE Asked(l) \in 0..(N - 1) /\ Asked(l) =< Asked(l + 2) /\ (Asked(l) < N - 1 => l < 2 * N)
   <2>1. PICK k \in Nat : k = l \div 2 /\ (l + 2) \div 2 = k + 1 /\ l =< 2 * k + 1
     OBVIOUS
-  <2>2. P(k) /\ 2 ^ (k + 1) = 2 * 2 ^ k
-    BY <1>2
   <2> QED
-    BY <2>1, <2>2, Sizes DEF Asked
+    BY <1>2, <2>1, P(k) /\ 2 ^ (k + 1) = 2 * 2 ^ k, Sizes DEF Asked
 <1>4. Asked(0) = 0
   BY Sizes, 0 \div 2 = 0, 2 ^ 0 = 1 DEF Asked
 <1> QED
@@ -215,23 +217,16 @@ LEMMA Acting ==
 <1>3. ASSUME NEW said, Sends(said), NEW Q, Q = DOMAIN said, NEW x \in Messages,
              \A b \in Q : b \in Node /\ b # p /\ said[b] = x
       PROVE  Says(r, s, p, Q, x)
-  <2>1. /\ InRounds(net, r, Node, Messages) /\ \A q \in Node : r[p] =< r[q]
-        /\ \A q \in DOMAIN said : q \in Node /\ q # p /\ said[q] \in Messages
-    BY <1>2, <1>3 DEF General, Turn
-  <2> QED
-    BY <1>2, <1>3, <2>1, RoundPasses DEF Says
+  BY <1>2, <1>3, InRounds(net, r, Node, Messages) /\ \A q \in Node : r[p] =< r[q],
+     \A q \in DOMAIN said : q \in Node /\ q # p /\ said[q] \in Messages, RoundPasses DEF General, Turn, Says
 <1>4. /\ level[p] \in Nat /\ Accept \in Messages /\ Leader(id[p]) \in Messages
       /\ \A l \in Nat : Capture(l, id[p]) \in Messages
   BY DEF General, Types, Messages, Accept, Leader, Capture
 <1>5. Sends(<< >>) => Says(r, s, p, {}, Accept)
   BY <1>3, <1>4, DOMAIN << >> = {}
 <1>6. ASSUME NEW l \in Nat, Sends(Asks(p, l)) PROVE Says(r, s, p, Batch(p, l), Capture(l, id[p]))
-  <2>1. Batch(p, l) = DOMAIN Asks(p, l)
-    BY Batches
-  <2>2. \A b \in Batch(p, l) : b \in Node /\ b # p /\ Asks(p, l)[b] = Capture(l, id[p])
-    BY <2>1 DEF Batch, InBatch, Asks
-  <2> QED
-    BY <1>3, <1>4, <1>6, <2>1, <2>2
+  BY <1>3, <1>4, <1>6, Batches, \A b \in Batch(p, l) : b \in Node /\ b # p /\ Asks(p, l)[b] = Capture(l, id[p])
+     DEF Batch, InBatch, Asks
 <1>7. Win(p, rec) => Says(r, s, p, Node \ {p}, Leader(id[p]))
   BY <1>3, <1>4, DOMAIN [q \in Node \ {p} |-> Leader(id[p])] = Node \ {p} DEF Win
 <1>8. ASSUME Join(p, rec) PROVE \E q \in Captor(p, rec) : Yields(p, rec[q]) /\ Says(r, s, p, {q}, Accept)
@@ -241,10 +236,9 @@ LEMMA Acting ==
     BY <1>2 DEF Captor, From, Turn
   <2> QED
     BY <1>3, <1>4, <2>1, <2>2, Says(r, s, p, {q}, Accept)
-<1>9. Acts(r, s, p, rec)
-  BY <1>1, <1>4, <1>5, <1>6, <1>7, <1>8 DEF Acts, Sleep, Rest, GiveUp, ReceiveLeader, Start, Ask
 <1> QED
-  BY <1>2, <1>9
+  BY <1>1, <1>2, <1>4, <1>5, <1>6, <1>7, <1>8, Acts(r, s, p, rec)
+     DEF Acts, Sleep, Rest, GiveUp, ReceiveLeader, Start, Ask
 
 \* Only the nodes of its batch answer a candidate. So it is granted its batch if, and only if, all of them accept.
 LEMMA Granting ==
@@ -280,25 +274,21 @@ LEMMA GeneralStays ==
 <1>1. Answered(p) /\ Granted(p, rec) => \A b \in Node \ {p} : Pos(p, b) =< Asked(level[p] + 1) => status[b] = "passive"
   BY Granting
 <1> USE Fields DEF General, Types, Nodes, Traffic, Turn, Says, Numbers, Awake, Even, When, Answered
-<1>2. CASE Sleep(p, rec) /\ Says(r, s, p, {}, Accept)
-  BY <1>2 DEF Sleep
-<1>3. CASE Rest(p, rec) /\ Says(r, s, p, {}, Accept)
-  BY <1>3 DEF Rest
-<1>4. CASE GiveUp(p, rec) /\ Says(r, s, p, {}, Accept)
-  BY <1>4 DEF GiveUp
-<1>5. CASE ReceiveLeader(p, rec) /\ Says(r, s, p, {}, Accept)
-  BY <1>5, status[p] = "passive" DEF ReceiveLeader, From
-<1>6. CASE Start(p, rec) /\ Says(r, s, p, Batch(p, 0), Capture(0, id[p]))
-  BY <1>6 DEF Start, Batch
-<1>7. CASE Ask(p, rec) /\ Says(r, s, p, Batch(p, level[p] + 1), Capture(level[p] + 1, id[p]))
-  BY <1>1, <1>7 DEF Ask, Batch
-<1>8. CASE Win(p, rec) /\ Says(r, s, p, Node \ {p}, Leader(id[p]))
-  BY <1>1, <1>8 DEF Win
-<1>9. ASSUME NEW q \in From(rec, "Capture"), Yields(p, rec[q]), Says(r, s, p, {q}, Accept) PROVE General(s)'
-  BY <1>9 DEF Yields, From
+<1>2. CASE (Sleep(p, rec) \/ Rest(p, rec) \/ GiveUp(p, rec)) /\ Says(r, s, p, {}, Accept)
+  BY <1>2 DEF Sleep, Rest, GiveUp
+<1>3. CASE ReceiveLeader(p, rec) /\ Says(r, s, p, {}, Accept)
+  BY <1>3, status[p] = "passive" DEF ReceiveLeader, From
+<1>4. CASE Start(p, rec) /\ Says(r, s, p, Batch(p, 0), Capture(0, id[p]))
+  BY <1>4 DEF Start, Batch
+<1>5. CASE Ask(p, rec) /\ Says(r, s, p, Batch(p, level[p] + 1), Capture(level[p] + 1, id[p]))
+  BY <1>1, <1>5 DEF Ask, Batch
+<1>6. CASE Win(p, rec) /\ Says(r, s, p, Node \ {p}, Leader(id[p]))
+  BY <1>1, <1>6 DEF Win
+<1>7. ASSUME NEW q \in From(rec, "Capture"), Yields(p, rec[q]), Says(r, s, p, {q}, Accept) PROVE General(s)'
+  BY <1>7 DEF Yields, From
 <1> HIDE DEF General, Turn, Says, Numbers
 <1> QED
-  BY <1>2, <1>3, <1>4, <1>5, <1>6, <1>7, <1>8, <1>9 DEF Acts, Captor
+  BY <1>2, <1>3, <1>4, <1>5, <1>6, <1>7 DEF Acts, Captor
 
 \* What the champion means for the step of p.
 LEMMA Choices ==
@@ -320,10 +310,8 @@ LEMMA Choices ==
 <1>3. \A q \in From(rec, "Capture") : Below(w, k, r[p], rec[q].level, rec[q].id) /\ rec[q].id = id[q]
   BY DEF Leads, Traffic
 <1>4. p = w \/ Reached(r, w, p) => Captor(p, rec) = {}
-  <2>1. p = w \/ Reached(r, w, p) => Awake(p) /\ owner[p] = id[w] /\ r[p] = k + level[p]
-    BY <1>2 DEF Leads, Captures
-  <2> QED
-    BY <1>3, <2>1 DEF Captor, Beats, Below
+  BY <1>2, <1>3, p = w \/ Reached(r, w, p) => Awake(p) /\ owner[p] = id[w] /\ r[p] = k + level[p]
+     DEF Leads, Captures, Captor, Beats, Below
 <1>5. ASSUME status[w] = "candidate", InBatch(w, p, Even(w)), r[p] = When(r, w)
       PROVE  Captor(p, rec) = {w} /\ rec[w] = Capture(Even(w), id[w])
   <2>1. w \in From(rec, "Capture") /\ rec[w] = Capture(Even(w), id[w]) /\ r[p] = k + Even(w) /\ owner[p] # id[w]
@@ -348,14 +336,8 @@ LEMMA NewChampion ==
 <1> Numbers
   BY Arithmetic
 <1> USE Fields DEF General, Types, Turn, Says, Numbers, Awake, Start, Started, Batch, Even, When
-<1>1. Leads(s, p, k)'
-  BY DEF Champion, Leads, Below, Nodes, Traffic
-<1>2. Captures(s, p, k)'
-  BY DEF Captures, Reached, Nodes, InBatch
-<1>3. Tells(s, p)'
-  BY DEF Champion, Leads, Tells, Nodes
 <1> QED
-  BY ONLY <1>1, <1>2, <1>3 DEF Champion
+  BY DEF Champion, Leads, Below, Captures, Reached, InBatch, Tells, Nodes, Traffic
 
 LEMMA ChampionStays ==
   ASSUME NEW r, General(r), NEW w \in Node, NEW k \in Nat, Champion(r, w, k),
@@ -465,22 +447,13 @@ LEMMA StartedWith == Inv /\ Started => \E k \in Nat : Clocks(k) # {}
   BY DEF Inv, Clocks, General, InRounds
 
 LEMMA AlwaysInv == Spec => []Inv
-<1>1. ASSUME Init PROVE Inv
-  <2>1. PICK r : r = [p \in Node |-> 0]
-    OBVIOUS
-  <2>2. InRounds(net, r, Node, Messages) /\ \A a, b \in Node : \A n, m : ~ Carries(net, r, a, b, n, m)
-    BY <1>1, <2>1, net = NoMessages(Channels(Node)), RoundsAtFirst DEF Init, Edges, Channels
-  <2>3. General(r) /\ ~ Started
-    BY <1>1, <2>1, <2>2, ArrangementAssumption DEF Init, General, Types, Nodes, Traffic, Awake, Started
+<1>1. ASSUME Init, NEW r, r = [p \in Node |-> 0] PROVE General(r) /\ ~ Started
+  <2>1. InRounds(net, r, Node, Messages) /\ \A a, b \in Node : \A n, m : ~ Carries(net, r, a, b, n, m)
+    BY <1>1, net = NoMessages(Channels(Node)), RoundsAtFirst DEF Init, Edges, Channels
   <2> QED
-    BY <2>3 DEF Inv
+    BY <1>1, <2>1, ArrangementAssumption DEF Init, General, Types, Nodes, Traffic, Awake, Started
 <1>2. ASSUME Inv, Started, NEW p \in Node, Step(p) PROVE Inv'
-  <2>1. PICK k \in Nat : Clocks(k) # {}
-    BY <1>2, StartedWith
-  <2>2. PICK s : s \in Clocks(k)'
-    BY <1>2, <2>1, Ticking
-  <2> QED
-    BY <2>2 DEF Clocks, Inv
+  BY <1>2, StartedWith, Ticking, \E k \in Nat : Clocks(k)' # {} DEF Clocks, Inv
 <1>3. ASSUME NEW r, General(r), ~ Started, NEW p \in Node, Step(p) PROVE Inv'
   <2>1. PICK s, rec : Turn(r, s, p, rec) /\ Acts(r, s, p, rec)
     BY <1>3, Acting
@@ -496,10 +469,10 @@ LEMMA AlwaysInv == Spec => []Inv
     BY <1>3, <2>1, <2>4, <2>5, NewChampion
   <2> QED
     BY <2>3, <2>6 DEF Inv
-<1>4. Inv /\ [Next]_vars => Inv'
-  BY <1>2, <1>3, Resting DEF Next, Inv
+<1>4. (Init => Inv) /\ (Inv /\ [Next]_vars => Inv')
+  BY <1>1, <1>2, <1>3, Init => General([p \in Node |-> 0]) /\ ~ Started, Resting DEF Next, Inv
 <1> QED
-  BY <1>1, <1>4, PTL DEF Spec
+  BY <1>4, PTL DEF Spec
 
 THEOREM LargestWins == Spec => [](Together => TheLargestWins)
 <1>1. Inv => (Together => TheLargestWins)
@@ -544,10 +517,8 @@ LEMMA CanStep == ASSUME NEW k \in Nat, NEW p \in Node PROVE Clocks(k) # {} /\ Ca
     BY <2>2, <2>3, <2>4
 <1>2. P => ENABLED (P /\ Step(p))
   BY <1>1, ExpandENABLED DEF Can, Step, Start, Sleep, Join, Rest, GiveUp, Ask, Win, ReceiveLeader
-<1>3. P /\ Step(p) => <<Step(p)>>_vars
-  BY Ticking
 <1> QED
-  BY <1>2, <1>3, ENABLEDaxioms
+  BY <1>2, Ticking, P /\ Step(p) => <<Step(p)>>_vars, ENABLEDaxioms
 
 \* Of the nodes that do not know the leader, the one in the earliest round need not wait.
 LEMMA NeverStuck == ASSUME NEW k \in Nat PROVE Clocks(k) # {} /\ (\A p \in Node : ~ Can(p)) => EveryoneKnows
@@ -563,48 +534,35 @@ LEMMA NeverStuck == ASSUME NEW k \in Nat PROVE Clocks(k) # {} /\ (\A p \in Node 
 <1> QED
   BY <1>1, <1>3, Arriving(net, p) # {}, NeedNotWait DEF General, Can
 
-LEMMA Finishes == ASSUME NEW k \in Nat PROVE FairSpec => (Clocks(k) # {} ~> EveryoneKnows)
+\* The counts are the rank, and count upwards: none exceeds that of the champion by more than one.
+LEMMA ComesToRest == ASSUME NEW k \in Nat PROVE Spec /\ <>(Clocks(k) # {}) => <>[](Clocks(k) # {}) /\ <>[][FALSE]_vars
 <1> DEFINE C == Clocks(k)
            K == k + 2 * N + 1
-           H == FairSpec /\ <>(C # {})
-<1>1. K \in Nat
-  BY Sizes
-<1>2. C # {} /\ [Next]_vars =>
-        (C # {})' /\ [\A f \in C : \E g \in C' : Exceeds(Node, g, f)]_vars /\ [vars' # vars]_C
+<1>1. C # {} /\ [Next]_vars => (C # {})' /\ [\A f \in C : \E g \in C' : Exceeds(Node, g, f)]_vars /\ [vars' # vars]_C
   <2>1. UNCHANGED vars => UNCHANGED C
     BY Resting DEF Clocks
   <2> QED
     BY <2>1, Ticking DEF Next
-<1>3. H => <>[](C # {})
-  BY <1>2, PTL DEF FairSpec, Spec
-<1>4. H => <>[][FALSE]_vars
-  <2>1. /\ <>[](C \subseteq [Node -> 0..K] /\ C # {})
-        /\ <>[][\A f \in C : \E g \in C' : Exceeds(Node, g, f)]_vars
-        /\ <>[][vars' # vars]_C
-        => <>[][FALSE]_vars
-    BY <1>1, FiniteNode, CountsRunOut
-  <2>2. C \subseteq [Node -> 0..K]
-    <3>1. ASSUME NEW r \in C PROVE r \in [Node -> Nat] /\ \A p \in Node : r[p] =< K
-      BY Sizes, RoundsAreClose DEF Clocks, General, Types, Champion, Leads
-    <3> QED
-      BY <1>1, <3>1
-  <2> QED
-    BY <1>2, <1>3, <2>1, <2>2, PTL DEF FairSpec, Spec
-<1>5. ASSUME NEW p \in Node PROVE H => <>[]~ Can(p)
-  <2>1. C # {} /\ Can(p) => ENABLED <<Step(p)>>_vars
-    BY CanStep
-  <2>2. UNCHANGED vars /\ Can(p) => Can(p)'
-    BY DEF vars, Can
-  <2>3. FairSpec => WF_vars(Step(p))
-    BY DEF FairSpec, Fairness
-  <2> QED
-    BY <1>3, <1>4, <2>1, <2>2, <2>3, PTL
-<1>6. H => <>[](\A p \in Node : ~ Can(p))
-  BY <1>5, FiniteNode, EventuallyAll
-<1>7. C # {} /\ (\A p \in Node : ~ Can(p)) => EveryoneKnows
-  BY NeverStuck
+<1>2. C \subseteq [Node -> 0..K]
+  BY Sizes, RoundsAreClose, \A r \in C : \A p \in Node : r[p] =< K DEF Clocks, General, Types, Champion, Leads
+<1>3. /\ <>[](C \subseteq [Node -> 0..K] /\ C # {}) /\ <>[][\A f \in C : \E g \in C' : Exceeds(Node, g, f)]_vars
+      /\ <>[][vars' # vars]_C
+      => <>[][FALSE]_vars
+  BY Sizes, K \in Nat, FiniteNode, CountsRunOut
 <1> QED
-  BY <1>3, <1>6, <1>7, PTL
+  BY <1>1, <1>2, <1>3, PTL DEF Spec
+
+AtRest_Helpful == \E p \in Node : Can(p) /\ Step(p)
+
+LEMMA AtRest == \A k \in Nat : FairSpec /\ <>[](Clocks(k) # {}) /\ <>[][FALSE]_vars => []<>EveryoneKnows
+  BY CanStep, NeverStuck DEF Can, vars
+
+LEMMA Finishes == ASSUME NEW k \in Nat PROVE FairSpec => (Clocks(k) # {} ~> EveryoneKnows)
+<1>1. /\ Spec /\ <>(Clocks(k) # {}) => <>[](Clocks(k) # {}) /\ <>[][FALSE]_vars
+      /\ FairSpec /\ <>[](Clocks(k) # {}) /\ <>[][FALSE]_vars => []<>EveryoneKnows
+  BY ComesToRest, AtRest
+<1> QED
+  BY <1>1, PTL DEF FairSpec
 
 THEOREM Terminates == FairSpec => EveryoneLearns
 <1> DEFINE P(k) == Clocks(k) # {}

@@ -29,21 +29,28 @@ Fits(o, a, b, m) ==
   /\ m.type = "Concede"   => b \notin captured[o]
   /\ m.type = "Accept"    => b = o /\ a \notin captured[o]
 
+\* A message is the announcement of its sender, or the request of some node.
 Traffic ==
   \A a, b \in Node : \A m : On(a, b, m) =>
     /\ (m = Leader(id[a]) /\ status[a] \in {"elected", "passive"}) \/ \E o \in Node : Of(o, m)
     /\ \A o \in Node : Of(o, m) => Fits(o, a, b, m)
+\* A node has at most one request under way.
 OneEach ==
   \A o, a, b, c, d \in Node : \A m, x : On(a, b, m) /\ Of(o, m) /\ On(c, d, x) /\ Of(o, x) => a = c /\ b = d /\ m = x
+\* The owner of a node has captured it or is about to, unless it has given up.
 Owned ==
   \A o, x \in Node : owner[x] = o /\ status[o] # "passive" =>
     x \in captured[o] \/ \E m : On(x, o, m) /\ m.type = "Accept"
+\* No node has heard of a claim that is larger than all real ones.
 Heard == \A p \in Node : \E r \in Node : ~ Beats(claim[p], own[r])
+\* A node that has started is beaten, or can go on, or has won, or has its request under way.
 Alive ==
   \A o \in Node : captured[o] # {} =>
     \/ Beaten(o) \/ status[o] \in {"candidate", "elected"}
     \/ status[o] = "waiting" /\ \E a, b \in Node : \E m : On(a, b, m) /\ Of(o, m)
-Told  == \A o, x \in Node : status[o] = "elected" /\ leader[x] = NONE => On(o, x, Leader(id[o]))
+\* The announcement of a winner is on the way to each node that knows no leader.
+Told == \A o, x \in Node : status[o] = "elected" /\ leader[x] = NONE => On(o, x, Leader(id[o]))
+\* Only a node with an owner has captured any, and some node has as soon as one has started.
 Begun ==
   /\ DOMAIN leader = Node /\ \A p \in Node : owner[p] = NONE => captured[p] = {}
   /\ Started => \E r \in Node : captured[r] # {}
@@ -105,14 +112,8 @@ LEMMA Starting == ASSUME Whole, NEW p \in Node, Start(p) PROVE More' /\ Gains
   BY DEF Inv, Nodes, Begun
 <1>2. Heard' /\ \A o \in Node \ {p} : own'[o] = own[o] /\ (Beaten(o) => Beaten(o)')
   BY <1>1, {p} \in SUBSET Node, Capturing
-<1>3. Traffic' /\ OneEach'
-  BY <1>1, <1>2 DEF Types, Traffic, OneEach, Fits
-<1>4. Owned' /\ Alive'
-  BY <1>1, <1>2 DEF Types, Owned, Alive
-<1>5. Told' /\ Begun' /\ Gains
-  BY <1>1 DEF Types, Told, Begun, Gains
 <1> QED
-  BY <1>2, <1>3, <1>4, <1>5
+  BY <1>1, <1>2 DEF Types, Traffic, OneEach, Fits, Owned, Alive, Told, Begun, Gains
 
 LEMMA Asking == ASSUME Whole, NEW p \in Node, NEW q \in Node, Ask(p, q) PROVE More' /\ Spends
 <1> USE Fields DEF Whole, More, Ask, On, Of
@@ -122,37 +123,21 @@ LEMMA Asking == ASSUME Whole, NEW p \in Node, NEW q \in Node, Ask(p, q) PROVE Mo
   BY DEF Capture, own, OwnClaim, Kinds
 <1>3. IsSingle(chan', Edges) /\ \A a, b, y : On(a, b, y)' <=> On(a, b, y) \/ (a = p /\ b = q /\ y = x)
   BY <1>1, <1>2, <<p, q>> \in Edges, ~ On(p, q, x), SingleSent
-<1> USE <1>1, <1>2, <1>3, SameClaims DEF Types
-<1>4. Traffic' /\ OneEach'
-  BY DEF Traffic, OneEach, Fits
-<1>5. Owned' /\ Alive' /\ Heard' /\ Told' /\ Begun'
-  <2>1. Alive'
-    BY On(p, q, x)' DEF Alive
-  <2> QED
-    BY <2>1 DEF Owned, Heard, Told, Begun
-<1>6. NoMore /\ Uses(p, p, 0)
-  BY DEF NoMore, Uses, Left, Stage
+<1>4. Alive' /\ NoMore /\ Uses(p, p, 0)
+  BY <1>1, <1>2, <1>3, SameClaims, On(p, q, x)' DEF Types, Alive, NoMore, Uses, Left, Stage
 <1> QED
-  BY <1>4, <1>5, <1>6 DEF Spends
+  BY <1>1, <1>2, <1>3, <1>4, SameClaims DEF Types, Traffic, OneEach, Fits, Owned, Heard, Told, Begun, Spends
 
 LEMMA Winning == ASSUME Whole, NEW p \in Node, Win(p) PROVE More' /\ Spends
 <1> USE Fields DEF Whole, More, Win, On, Of, Kinds
 <1> DEFINE x == Leader(id[p])
 <1>1. Types /\ DOMAIN leader = Node /\ \A a, b \in Node : \A m : On(a, b, m) => ~ Of(p, m) /\ ~ On(p, b, x)
   BY DEF Inv, Traffic, Fits, Begun
-<1>2. \A q \in Node \ {p} : <<p, q>> \in Edges /\ ~ On(p, q, x)
-  BY <1>1
-<1>3. IsSingle(chan', Edges) /\ \A a, b, y : On(a, b, y)' <=> On(a, b, y) \/ (a = p /\ b \in Node \ {p} /\ y = x)
-  BY <1>2, SingleSentToAll
-<1> USE <1>1, <1>3, SameClaims DEF Types
-<1>4. Traffic' /\ OneEach'
-  BY DEF Traffic, OneEach, Fits
-<1>5. Owned' /\ Alive' /\ Heard' /\ Told' /\ Begun'
-  BY DEF Owned, Alive, Heard, Told, Begun
-<1>6. NoMore /\ Uses(p, p, 0)
-  BY DEF NoMore, Uses, Left, Stage
+<1>2. IsSingle(chan', Edges) /\ \A a, b, y : On(a, b, y)' <=> On(a, b, y) \/ (a = p /\ b \in Node \ {p} /\ y = x)
+  BY <1>1, \A q \in Node \ {p} : <<p, q>> \in Edges /\ ~ On(p, q, x), SingleSentToAll
 <1> QED
-  BY <1>4, <1>5, <1>6 DEF Spends
+  BY <1>1, <1>2, SameClaims, NoMore /\ Uses(p, p, 0)
+     DEF Types, Traffic, OneEach, Fits, Owned, Alive, Heard, Told, Begun, Spends, NoMore, Uses, Left, Stage
 
 LEMMA Learning ==
   ASSUME Whole, NEW p \in Node, NEW q \in Node, NEW m, On(q, p, m), ReceiveLeader(p, q, m) PROVE More' /\ Spends
@@ -161,15 +146,9 @@ LEMMA Learning ==
   BY DEF Inv, Traffic, Begun
 <1>2. IsSingle(chan', Edges) /\ \A a, b, y : On(a, b, y)' <=> On(a, b, y) /\ ~ (a = q /\ b = p /\ y = m)
   BY SingleReceived
-<1> USE <1>1, <1>2, SameClaims DEF Types
-<1>3. Traffic' /\ OneEach'
-  BY DEF Traffic, OneEach, Fits
-<1>4. Owned' /\ Alive' /\ Heard' /\ Told' /\ Begun'
-  BY DEF Owned, Alive, Heard, Told, Begun, Started
-<1>5. NoMore /\ Uses(q, p, 5)
-  BY DEF NoMore, Uses, Left
 <1> QED
-  BY <1>3, <1>4, <1>5 DEF Spends
+  BY <1>1, <1>2, SameClaims, NoMore /\ Uses(q, p, 5)
+     DEF Types, Traffic, OneEach, Fits, Owned, Alive, Heard, Told, Begun, Started, Spends, NoMore, Uses, Left
 
 LEMMA Taking ==
   ASSUME More, NEW o \in Node, NEW p \in Node, NEW q \in Node, NEW m, On(q, p, m), Of(o, m)
@@ -194,15 +173,8 @@ LEMMA Accepting ==
   BY <1>2, Capturing
 <1>4. \A o, x \in Node : \A y : On(x, o, y) /\ y.type = "Accept" /\ Of(p, y) => x = q /\ o = p
   BY DEF OneEach
-<1> USE <1>1, <1>2, <1>3 DEF Types
-<1>5. Traffic' /\ OneEach'
-  BY DEF Traffic, OneEach, Fits
-<1>6. Owned' /\ Alive'
-  BY <1>4 DEF Owned, Alive
-<1>7. Told' /\ Begun' /\ Gains
-  BY DEF Told, Begun, Gains
 <1> QED
-  BY <1>5, <1>6, <1>7
+  BY <1>1, <1>2, <1>3, <1>4 DEF Types, Traffic, OneEach, Fits, Owned, Alive, Told, Begun, Gains
 
 \* In all other steps p takes the request m of o, and may send it on to r as x.
 Handles(o, p, q, m, sends, r, x) ==
@@ -225,13 +197,7 @@ LEMMA Handling ==
   BY Taking
 <1>2. /\ IsSingle(chan', Edges)
       /\ \A a, b \in Node : \A y : On(a, b, y)' <=> (On(a, b, y) /\ ~ Of(o, y)) \/ (sends /\ a = p /\ b = r /\ y = x)
-  <2>1. CASE sends
-    <3>1. <<p, r>> \in Edges /\ ~ In(c, p, r, x) /\ chan' = Sent(c, p, r, x)
-      BY <1>1, <2>1, Fields DEF Handles
-    <3> QED
-      BY <1>1, <2>1, <3>1, SingleSent DEF On
-  <2> QED
-    BY <1>1, <2>1 DEF Handles, On
+  BY <1>1, Fields, sends => <<p, r>> \in Edges /\ ~ In(c, p, r, x), SingleSent DEF Handles, On
 <1>3. /\ own' = own /\ \A n : Beaten(n)' <=> Beaten(n)
       /\ Fits(o, q, p, m) /\ \A a, b \in Node : id[a] = id[b] => a = b
   BY SameClaims DEF Handles, More, Traffic, Types
@@ -240,23 +206,18 @@ LEMMA Handling ==
 <1>5. ~ Beats(own[o], own[o])
   BY OwnClaims, Order
 <1> USE <1>2, <1>3, Fields DEF More, Handles, Of, Kinds
-<1>6. Traffic'
-  BY DEF Traffic, Fits
-<1>7. OneEach'
+<1>6. \A a, b \in Node : \A y : On(a, b, y) /\ Of(o, y) /\ y.type = "Accept" => status[b] = "passive"
+  BY <1>4 DEF Traffic, Fits
+<1>7. NoMore /\ Uses(o, o, Stage(m))
+  BY <1>4, \A y : Stage(y) \in 1..4, status[o] # "candidate" DEF NoMore, Uses, Left, Stage, Fits
+<1>8. OneEach'
   BY DEF OneEach
-<1>8. Owned'
-  <2>1. \A a, b \in Node : \A y : On(a, b, y) /\ Of(o, y) /\ y.type = "Accept" => status[b] = "passive"
-    BY <1>4 DEF Traffic, Fits
-  <2> QED
-    BY <2>1 DEF Owned, Fits
 <1>9. Alive'
   BY DEF Alive
-<1>10. Heard' /\ Told' /\ Begun'
-  BY <1>5 DEF Heard, Told, Begun, Fits
-<1>11. NoMore /\ Uses(o, o, Stage(m))
-  BY <1>4, \A y : Stage(y) \in 1..4, status[o] # "candidate" DEF NoMore, Uses, Left, Stage, Fits
+<1>10. Traffic'
+  BY DEF Traffic, Fits
 <1> QED
-  BY <1>6, <1>7, <1>8, <1>9, <1>10, <1>11 DEF Spends
+  BY <1>5, <1>6, <1>7, <1>8, <1>9, <1>10 DEF Fits, Owned, Heard, Told, Begun, Spends
 
 LEMMA Requesting ==
   ASSUME Whole, NEW p \in Node, NEW q \in Node, NEW m, On(q, p, m),
@@ -302,41 +263,19 @@ LEMMA Requesting ==
 <1> QED
   BY <1>4, <1>5, <1>6, <1>7, <1>8, Accepting
 
-Missing == {x \in Node \X Node : x[2] \notin captured[x[1]]}
-Work    == {x \in (Node \X Node) \X (0..5) : Left(x[1][1], x[1][2], x[2])}
+LEMMA Stepping == Whole /\ Next => Whole' /\ (Gains \/ Spends)
+  BY OwnStep, Receipt, Starting, Asking, Winning, Learning, Requesting DEF Whole, Next, GoOn, On, In
 
-LEMMA Stepping == ASSUME Whole, Next PROVE Whole' /\ Falls(Missing, Work)
-<1>1. Inv'
-  BY OwnStep, Receipt DEF Whole, Next, GoOn
-<1>2. More' /\ (Gains \/ Spends)
-  BY Starting, Asking, Winning, Learning, Requesting DEF Next, GoOn, On, In
-<1>3. ASSUME NEW n \in Node, NEW x \in Node, x \in captured'[n] \ captured[n] PROVE <<n, x>> \in Missing \ Missing'
-  BY <1>3 DEF Missing
-<1>4. ASSUME NEW o \in Node, NEW x \in Node, NEW k, Uses(o, x, k) PROVE <<<<o, x>>, k>> \in Work \ Work'
-  BY <1>4 DEF Work, Uses, Left
-<1>5. (Gains \/ NoMore => Missing' \subseteq Missing) /\ (NoMore => Work' \subseteq Work)
-  BY DEF Gains, NoMore, Missing, Work
-<1> QED
-  BY <1>1, <1>2, <1>3, <1>4, <1>5 DEF Whole, Falls, Gains, Spends
-
-LEMMA Resting == UNCHANGED vars => UNCHANGED Missing /\ UNCHANGED Work /\ (Whole => Whole')
-<1> HAVE UNCHANGED vars
-<1>1. Inv => Inv'
-  BY DEF vars, Inv, Types, Nodes, Messages, Justified, Disputed, Holds, Taken
-<1>2. More => More'
-  BY SameClaims DEF vars, More, Traffic, OneEach, Owned, Heard, Alive, Told, Begun, Started, On, Of, Fits
-<1> QED
-  BY <1>1, <1>2 DEF vars, Whole, Missing, Work, Left, On, Of
+LEMMA Resting == UNCHANGED vars => (Whole => Whole') /\ NoMore /\ ~ Gains /\ ~ Spends
+  BY SameClaims DEF vars, Whole, Inv, Types, Nodes, Messages, Justified, Disputed, Holds, Taken, More, Traffic, OneEach,
+                    Owned, Heard, Alive, Told, Begun, Started, On, Of, Fits, NoMore, Gains, Spends, Uses, Left
 
 LEMMA AlwaysWhole == Spec => []Whole
 <1>1. Init => Inv
   BY ArrangementAssumption DEF Init, Inv, Types, Nodes, Taken, AnyClaim, Messages, Network, IsNetwork,
                                NoMessages, Arriving, EmptyBag, SetToBag, BagToSet
 <1>2. Init /\ Inv => Heard
-  <2>1. Init => \A p \in Node : claim[p] = own[p]
-    BY FS_EmptySet DEF Init, own, OwnClaim
-  <2> QED
-    BY <2>1, Order DEF Inv, Types, Heard
+  BY FS_EmptySet, Init => \A p \in Node : claim[p] = own[p], Order DEF Init, own, OwnClaim, Inv, Types, Heard
 <1>3. Init /\ Heard => More
   BY SingleAtFirst, Fields DEF Init, More, Traffic, OneEach, Owned, Alive, Told, Begun, Started, On
 <1>4. Whole /\ [Next]_vars => Whole'
@@ -344,42 +283,17 @@ LEMMA AlwaysWhole == Spec => []Whole
 <1> QED
   BY <1>1, <1>2, <1>3, <1>4, PTL DEF Spec, Whole
 
-LEMMA ComesToRest == Spec => <>[][FALSE]_vars
-<1> DEFINE S == Node \X Node
-           T == S \X (0..5)
-<1>1. IsFiniteSet(S) /\ IsFiniteSet(T)
-  BY NodeAssumption, FS_Product, FS_Interval
-<1>2. [](Missing \subseteq S /\ Work \subseteq T) /\ [][Falls(Missing, Work)]_vars /\ [][vars' # vars]_<<Missing, Work>>
-        => <>[][FALSE]_vars
-  BY <1>1, SetsRunOut
-<1>3. Missing \subseteq S /\ Work \subseteq T
-  BY DEF Missing, Work
-<1>4. Whole /\ [Next]_vars => [Falls(Missing, Work)]_vars /\ [vars' # vars]_<<Missing, Work>>
-  BY Stepping, Resting
-<1> QED
-  BY <1>2, <1>3, <1>4, AlwaysWhole, PTL DEF Spec
-
 Can(p) == status[p] = "candidate" \/ \E q \in Node : Arriving(chan, q, p) # {}
 
-LEMMA GoesOn == ASSUME NEW p \in Node PROVE FairSpec => <>[]~ Can(p)
-<1>1. Whole /\ Can(p) => ENABLED <<GoOn(p)>>_vars
-  <2>1. Whole /\ Can(p) =>
-          \/ status[p] = "candidate" /\ (captured[p] = Node \/ \E q \in Node : q \notin captured[p])
-          \/ \E q \in Node : \E m \in Arriving(chan, q, p) : m.type \in Kinds \cup {"Leader"}
-    BY Fields DEF Whole, Can, Inv, Types, More, Traffic, On, In, Of
-  <2>2. Whole /\ Can(p) => ENABLED (Whole /\ GoOn(p))
-    BY <2>1, ExpandENABLED
-    DEF Kinds, GoOn, Ask, Win, ReceiveCapture, ReceiveChallenge, ReceiveConcede, ReceiveAccept, ReceiveLeader
-  <2>3. Whole /\ GoOn(p) => <<GoOn(p)>>_vars
-    BY Stepping, Resting DEF Next, Falls
-  <2> QED
-    BY <2>2, <2>3, ENABLEDaxioms
-<1>2. Can(p) /\ UNCHANGED vars => Can(p)'
-  BY DEF Can, vars
-<1>3. FairSpec => Spec /\ WF_vars(GoOn(p))
-  BY DEF FairSpec, Fairness
+LEMMA CanGoOn == ASSUME NEW p \in Node PROVE Whole /\ Can(p) => ENABLED <<GoOn(p)>>_vars
+<1>1. Whole /\ Can(p) => \/ status[p] = "candidate" /\ (captured[p] = Node \/ \E q \in Node : q \notin captured[p])
+                         \/ \E q \in Node : \E m \in Arriving(chan, q, p) : m.type \in Kinds \cup {"Leader"}
+  BY Fields DEF Whole, Can, Inv, Types, More, Traffic, On, In, Of
+<1>2. Whole /\ Can(p) => ENABLED (Whole /\ GoOn(p))
+  BY <1>1, ExpandENABLED
+     DEF Kinds, GoOn, Ask, Win, ReceiveCapture, ReceiveChallenge, ReceiveConcede, ReceiveAccept, ReceiveLeader
 <1> QED
-  BY <1>1, <1>2, <1>3, AlwaysWhole, ComesToRest, PTL
+  BY <1>2, Stepping, Resting, Whole /\ GoOn(p) => <<GoOn(p)>>_vars, ENABLEDaxioms DEF Next
 
 LEMMA AtTheEnd == Whole /\ Started /\ (\A p \in Node : ~ Can(p)) => EveryoneKnows
 <1> HAVE Whole /\ Started /\ \A p \in Node : ~ Can(p)
@@ -396,12 +310,17 @@ LEMMA AtTheEnd == Whole /\ Started /\ (\A p \in Node : ~ Can(p)) => EveryoneKnow
 <1> QED
   BY <1>4 DEF Whole, More, Alive, Told, Can, On, In, EveryoneKnows
 
-THEOREM Elects == FairSpec => EveryoneLearns
-<1>1. FairSpec => <>[](\A p \in Node : ~ Can(p))
-  BY GoesOn, NodeAssumption, EventuallyAll
-<1>2. Whole /\ [Next]_vars /\ Started => Started'
+LEMMA StaysStarted == Whole /\ [Next]_vars /\ Started => Started'
   BY DEF Whole, Inv, Types, Started, Next, vars, GoOn, Start, Ask, Win,
          ReceiveCapture, ReceiveChallenge, ReceiveConcede, ReceiveAccept, ReceiveLeader
-<1> QED
-  BY <1>1, <1>2, AtTheEnd, AlwaysWhole, PTL DEF FairSpec, Spec, EveryoneLearns
+
+\* Every step captures a node, or uses up something that was left to do before the next capture.
+Elects_Rank ==
+  <<{<<o, x>> \in Node \X Node : x \notin captured[o]}, {<<o, x, k>> \in Node \X Node \X (0..5) : Left(o, x, k)}>>
+
+Elects_Helpful == \E p \in Node : Can(p) /\ GoOn(p)
+
+THEOREM Elects == FairSpec => EveryoneLearns
+  BY AlwaysWhole, Stepping, Resting, StaysStarted, CanGoOn, AtTheEnd, NodeAssumption
+     DEF Next, Gains, Spends, NoMore, Uses, Can, vars
 =============================================================================

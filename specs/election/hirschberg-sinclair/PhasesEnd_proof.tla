@@ -10,7 +10,7 @@
 (* left, that node has therefore won, and its announcement has gone        *)
 (* around.                                                                 *)
 (***************************************************************************)
-EXTENDS HirschbergSinclair, RingWays_proof, OneCopy_proof, RunningOut_proof
+EXTENDS HirschbergSinclair, RingWays_proof, OneCopy_proof
 
 LEMMA Cycle == IsCycle(Node, Succ)
   BY RingAssumption, RingIsCycle
@@ -47,19 +47,24 @@ Fits(o, a, m) ==
   /\ m.type = "Ok"     => reach[o] < N
   /\ m.type = "Leader" => status[o] = "elected"
 
+\* Each message belongs to a node, which has at most one on each side.
 Traffic ==
   \A a \in Node, m \in Messages : On(a, m) =>
     (\E o \in Node : m.id = id[o]) /\ \A o \in Node : m.id = id[o] => Fits(o, a, m)
 OneEach ==
   \A a, b \in Node, m, x \in Messages : On(a, m) /\ On(b, x) /\ m.id = x.id /\ Side(m) = Side(x) => a = b /\ m = x
+\* A node that has one answer has at most one more message.
 Answers == \A o \in Node : answered[o] => Awake(o) /\ ~ (Flies(o, "right") /\ Flies(o, "left"))
+\* Nobody swallows a message of the largest identity.
 Alive ==
   \A w \in Node : IsLargest(w) /\ status[w] = "candidate" =>
     IF answered[w] THEN Flies(w, "right") \/ Flies(w, "left") ELSE Flies(w, "right") /\ Flies(w, "left")
+\* The announcement is on its way to each node that knows no leader.
 Informs ==
   \A w, p \in Node : status[w] = "elected" /\ leader[p] = NONE =>
     \E a \in Node, m \in Messages :
       On(a, m) /\ m.type = "Leader" /\ m.id = id[w] /\ Far("right", w, a) < Far("right", w, p)
+\* A sleeper to the right of a node that is awake will get an Elect.
 Wakes ==
   \A s, t \in Node : t = Neighbour(Succ, s, "right") /\ Awake(s) /\ ~ Awake(t) =>
     \E m \in Messages : On(s, m) /\ m.type = "Elect" /\ m.way = "right"
@@ -100,10 +105,15 @@ LEMMA Giving ==
 <1> QED
   BY <1>1, SingleSent DEF Net, Out, Pass
 
+\* Network c is what is left when p has taken m from q.
+Takes(p, q, m, c) ==
+  /\ m \in Messages /\ p = Neighbour(Succ, q, Way(m)) /\ On(q, m) /\ Net(c)
+  /\ \A a \in Node, y \in Messages : Out(c, a, y) <=> On(a, y) /\ ~ (a = q /\ y = m)
+USE DEF Takes
+
 LEMMA Taking ==
-  ASSUME Net(chan), NEW p \in Node, NEW q \in Node, NEW m \in Arriving(chan, q, p), NEW c, c = Received(chan, q, p, m)
-  PROVE  /\ m \in Messages /\ p = Neighbour(Succ, q, Way(m)) /\ On(q, m) /\ Net(c)
-         /\ \A a \in Node, y \in Messages : Out(c, a, y) <=> On(a, y) /\ ~ (a = q /\ y = m)
+  ASSUME Net(chan), NEW p \in Node, NEW q \in Node, NEW m \in Arriving(chan, q, p)
+  PROVE  Takes(p, q, m, Received(chan, q, p, m))
   BY In(chan, q, p, m), SingleReceived DEF Net, Out, On, In
 
 \* Node p begins a phase. Network c lacks the last answer, if there was one.
@@ -123,28 +133,17 @@ LEMMA Asking ==
 <1>2. PICK d : /\ d = Pass(c, p, Way(r), r) /\ Net(d)
                /\ \A a \in Node, y \in Messages : Out(d, a, y) <=> Out(c, a, y) \/ (a = p /\ y = r)
   BY <1>1, ~ Out(c, p, r), Giving
-<1>3. Net(chan') /\ \A a \in Node, y \in Messages : On(a, y)' <=> Out(d, a, y) \/ (a = p /\ y = l)
-  <2>1. chan' = Pass(d, p, Way(l), l) /\ ~ Out(d, p, l)
-    BY <1>1, <1>2 DEF Ask, Way
-  <2> QED
-    BY <1>2, <2>1, Giving DEF On
-<1>4. \A a \in Node, y \in Messages :
+<1>3. Net(chan') /\ \A a \in Node, y \in Messages :
         On(a, y)' <=> (On(a, y) /\ ~ (y.id = id[p] /\ y.type # "Leader")) \/ (a = p /\ y \in {r, l})
-  BY <1>2, <1>3
-<1>5. /\ Side(r) = "right" /\ Side(l) = "left" /\ Fits(p, p, r)' /\ Fits(p, p, l)'
+  BY <1>1, <1>2, chan' = Pass(d, p, Way(l), l) /\ ~ Out(d, p, l), Giving DEF Ask, Way, On
+<1>4. /\ Side(r) = "right" /\ Side(l) = "left" /\ Fits(p, p, r)' /\ Fits(p, p, l)'
       /\ \A a, b \in Node : id[a] = id[b] => a = b
   BY <1>1, Basics DEF Side, Fits, Types, Awake, Ways
-<1> USE <1>1, <1>4, <1>5, Fields DEF Inv, Awake
-<1>6. Traffic' /\ OneEach'
-  BY DEF Traffic, OneEach, Fits
-<1>7. Flies(p, "right")' /\ Flies(p, "left")' /\ \A o \in Node \ {p} : \A e : Flies(o, e)' <=> Flies(o, e)
+<1> USE <1>1, <1>3, <1>4, Fields DEF Inv, Awake
+<1>5. Flies(p, "right")' /\ Flies(p, "left")' /\ \A o \in Node \ {p} : \A e : Flies(o, e)' <=> Flies(o, e)
   BY DEF Flies
-<1>8. Answers' /\ Alive'
-  BY <1>7 DEF Answers, Alive, IsLargest
-<1>9. Informs' /\ Wakes'
-  BY DEF Informs, Wakes, Traffic, Fits
 <1> QED
-  BY <1>3, <1>6, <1>8, <1>9
+  BY <1>5 DEF Traffic, OneEach, Fits, Answers, Alive, IsLargest, Informs, Wakes
 
 LEMMA Starting == ASSUME Inv, NEW p \in Node, Start(p) PROVE Inv' /\ Gains(p, -1)
 <1>1. /\ Types' /\ ~ Awake(p) /\ ~ answered[p] /\ Gains(p, -1)
@@ -160,32 +159,24 @@ LEMMA Winning ==
          status[p] = "candidate", Wins(p, Received(chan, q, p, m)), UNCHANGED <<id, reach, answered>>
   PROVE  Inv' /\ Gains(p, 0)
 <1> DEFINE c == Received(chan, q, p, m)
-<1>1. /\ m \in Messages /\ p = Neighbour(Succ, q, Way(m)) /\ Net(c)
-      /\ \A a \in Node, y \in Messages : Out(c, a, y) <=> On(a, y) /\ ~ (a = q /\ y = m)
+<1>1. Takes(p, q, m, c)
   BY Taking DEF Inv
 <1>2. PICK x \in Messages : x = Leader(id[p]) /\ x.type = "Leader" /\ x.id = id[p]
   BY Leader(id[p]) \in Messages DEF Inv, Types, Leader, Messages
 <1>3. \A a \in Node, y \in Messages : On(a, y) /\ y.id = id[p] => y.type # "Leader"
   BY DEF Inv, Traffic, Fits
 <1>4. Net(chan') /\ \A a \in Node, y \in Messages : On(a, y)' <=> Out(c, a, y) \/ (a = p /\ y = x)
-  <2>1. chan' = Pass(c, p, Way(x), x) /\ ~ Out(c, p, x)
-    BY <1>1, <1>2, <1>3 DEF Wins, Pass, Way, Neighbour
-  <2> QED
-    BY <1>1, <2>1, Giving DEF On
+  BY <1>1, <1>2, <1>3, chan' = Pass(c, p, Way(x), x) /\ ~ Out(c, p, x), Giving DEF Wins, Pass, Way, Neighbour, On
 <1>5. /\ Types' /\ Gains(p, 0) /\ status'[p] = "elected" /\ leader'[p] # NONE
       /\ \A n \in Node \ {p} : status'[n] = status[n] /\ leader'[n] = leader[n] /\ id[n] # id[p]
   BY Basics DEF Inv, Types, Wins, Gains, May, Awake
 <1> USE <1>1, <1>2, <1>3, <1>4, <1>5, Fields DEF Inv, Awake
-<1>6. Traffic' /\ OneEach'
-  BY DEF Traffic, OneEach, Fits
-<1>7. \A o \in Node, e \in {"right", "left"} : (Flies(o, e)' => Flies(o, e)) /\ (o # p /\ Flies(o, e) => Flies(o, e)')
+<1>6. \A o \in Node, e \in {"right", "left"} : (Flies(o, e)' => Flies(o, e)) /\ (o # p /\ Flies(o, e) => Flies(o, e)')
   BY DEF Flies
-<1>8. Answers' /\ Alive'
-  BY <1>7 DEF Answers, Alive, IsLargest
-<1>9. Informs' /\ Wakes'
+<1>7. Informs' /\ Wakes'
   BY Basics DEF Informs, Wakes, Ways
 <1> QED
-  BY <1>6, <1>8, <1>9
+  BY <1>6, <1>7 DEF Traffic, OneEach, Fits, Answers, Alive, IsLargest
 
 \* In most steps p takes the message m of o, and may send it on as x.
 Handles(o, p, q, m, sends, x) ==
@@ -205,56 +196,34 @@ LEMMA Handling ==
   PROVE  Inv' /\ Spends(o, Side(m), Come(o, q, m))
 <1> DEFINE c == Received(chan, q, p, m)
            Same(y) == y.id = m.id /\ Side(y) = Side(m)
-<1>1. /\ m \in Messages /\ p = Neighbour(Succ, q, Way(m)) /\ On(q, m) /\ Net(c)
-      /\ \A a \in Node, y \in Messages : Out(c, a, y) <=> On(a, y) /\ ~ (a = q /\ y = m)
+<1>1. Takes(p, q, m, c)
   BY Taking DEF Inv
 <1>2. /\ m \in Messages /\ On(q, m) /\ Fits(o, q, m) /\ \A a, b \in Node : id[a] = id[b] => a = b
       /\ \A a \in Node, y \in Messages : On(a, y) /\ Same(y) => a = q /\ y = m
   BY <1>1 DEF Inv, OneEach, Traffic, Types
 <1>3. /\ Net(chan')
       /\ \A a \in Node, y \in Messages : On(a, y)' <=> (On(a, y) /\ ~ Same(y)) \/ (sends /\ a = p /\ y = x)
-  <2>1. CASE sends
-    <3>1. x \in Messages /\ ~ Out(c, p, x) /\ chan' = Pass(c, p, Way(x), x)
-      BY <1>1, <1>2, <2>1 DEF Handles
-    <3>2. Net(chan') /\ \A a \in Node, y \in Messages : Out(chan', a, y) <=> Out(c, a, y) \/ (a = p /\ y = x)
-      BY <1>1, <3>1, Giving
-    <3> QED
-      BY <1>1, <1>2, <2>1, <3>2 DEF On
-  <2> QED
-    BY <1>1, <1>2, <2>1 DEF Handles, On
+  BY <1>1, <1>2, sends => x \in Messages /\ ~ Out(c, p, x) /\ chan' = Pass(c, p, Way(x), x), Giving DEF Handles, On
+<1>4. m.type = "Leader" => \A n \in Node \ {p} :
+        Far("right", o, q) < Far("right", o, n) => o # p /\ Far("right", o, p) < Far("right", o, n)
+  BY <1>1, m.type = "Leader" => p = Neighbour(Succ, q, "right"), "right" \in Directions, Cycle, OneHop, Basics
+     DEF Way, Directions, Far, Ways, N
+<1>5. \A n, a \in Node, y \in Messages : Come(n, a, y) \in 0..(2 * N)
+  BY Basics, Fields DEF Come
 <1> USE <1>2, <1>3, Fields DEF Inv, Awake, Handles
-<1>4. Traffic' /\ OneEach'
-  BY DEF Traffic, OneEach, Fits
-<1>5. Flies(o, Side(m)) /\ \A n \in Node : \A e : Flies(n, e)' <=> Flies(n, e) /\ (n = o /\ e = Side(m) => sends)
+<1>6. Flies(o, Side(m)) /\ \A n \in Node : \A e : Flies(n, e)' <=> Flies(n, e) /\ (n = o /\ e = Side(m) => sends)
   BY DEF Flies
-<1>6. Answers' /\ Alive'
-  BY <1>5 DEF Answers, Alive, IsLargest, Fits, Sides
-<1>7. Informs'
-  <2>1. m.type = "Leader" => \A n \in Node \ {p} :
-          Far("right", o, q) < Far("right", o, n) => o # p /\ Far("right", o, p) < Far("right", o, n)
-    <3> HAVE m.type = "Leader"
-    <3>1. p = Neighbour(Succ, q, "right") /\ "right" \in Directions
-      BY <1>1 DEF Way, Directions
-    <3> HIDE <1>2, <1>3, Fields DEF Inv, Handles
-    <3> QED
-      BY <3>1, Cycle, OneHop, Basics DEF Far, Ways, N
-  <2> QED
-    BY <2>1 DEF Informs
-<1>8. Wakes'
-  BY <1>1 DEF Wakes
-<1>9. Spends(o, Side(m), Come(o, q, m))
-  <2>1. \A n, a \in Node, y \in Messages : Come(n, a, y) \in 0..(2 * N)
-    BY ONLY Basics, Fields DEF Come
-  <2> QED
-    BY <2>1, Basics DEF Spends, Left
+<1>7. Informs' /\ Wakes'
+  BY <1>1, <1>4 DEF Informs, Wakes
+<1>8. Spends(o, Side(m), Come(o, q, m))
+  BY <1>5, Basics DEF Spends, Left
 <1> QED
-  BY <1>4, <1>6, <1>7, <1>8, <1>9
+  BY <1>6, <1>7, <1>8 DEF Traffic, OneEach, Fits, Answers, Alive, IsLargest, Sides
 
 LEMMA Receiving ==
   ASSUME Inv, NEW p \in Node, NEW q \in Node, NEW m \in Arriving(chan, q, p), Receive(p, q, m) PROVE Progress
 <1> DEFINE c == Received(chan, q, p, m)
-<1>1. /\ m \in Messages /\ p = Neighbour(Succ, q, Way(m)) /\ On(q, m) /\ Net(c)
-      /\ \A a \in Node, y \in Messages : Out(c, a, y) <=> On(a, y) /\ ~ (a = q /\ y = m)
+<1>1. Takes(p, q, m, c)
   BY Taking DEF Inv
 <1>2. PICK o \in Node : m.id = id[o] /\ Fits(o, q, m) /\ Types /\ m \in Messages
   BY <1>1 DEF Inv, Traffic
@@ -271,13 +240,9 @@ LEMMA Receiving ==
       PROVE  Sends([m EXCEPT !.hops = @ - 1]) \/ Sends(Ok(m.id, Opposite(m.way)))
   <2>1. m \in [type : {"Elect"}, id : Nat, hops : Nat, way : Ways] /\ Way(m) = m.way /\ o # p
     BY <1>5 DEF ReceiveElect, Messages, Way, Types
-  <2> USE <1>5, <2>1 DEF ReceiveElect, Handles, Types, Fits, Yield, Messages, Way, Side, Come, Awake
-  <2>2. m.hops > 1 => Sends([m EXCEPT !.hops = @ - 1])
-    OBVIOUS
-  <2>3. ~ (m.hops > 1) => Sends(Ok(m.id, Opposite(m.way)))
-    BY DEF Ok, Opposite, Ways
   <2> QED
-    BY ONLY <2>2, <2>3
+    BY <1>5, <2>1, m.hops > 1 => Sends([m EXCEPT !.hops = @ - 1])
+       DEF ReceiveElect, Handles, Types, Fits, Yield, Messages, Way, Side, Come, Awake, Ok, Opposite, Ways
 <1>6. ASSUME ReceiveElect(p, q, m), ~ (m.id > id[p]) PROVE Progress
   <2>1. CASE m.id = id[p] /\ status[p] # "elected"
     BY <1>6, <2>1, status[p] = "candidate", Winning DEF ReceiveElect, Types, Progress
@@ -305,71 +270,39 @@ LEMMA Receiving ==
 <1> QED
   BY <1>4, <1>5, <1>6, <1>7, <1>8, <1>9 DEF Receive, Progress
 
-Phases == {x \in Node \X (-1..N) : May(x[1], x[2])}
-Work   == {x \in (Node \X Sides) \X (0..(2 * N)) : Left(x[1][1], x[1][2], x[2])}
-
-LEMMA Stepping == ASSUME Inv, Next PROVE Inv' /\ Falls(Phases, Work)
-<1>1. Progress
+LEMMA Stepping == Inv /\ Next => Progress
   BY Starting, Receiving DEF Next, Progress
-<1>2. ASSUME NEW o \in Node, NEW k, Gains(o, k) PROVE Phases' \subseteq Phases /\ <<o, k>> \in Phases \ Phases'
-  BY <1>2 DEF Gains, Phases, May, Awake
-<1>3. ASSUME NEW o \in Node, NEW d, NEW k, Spends(o, d, k)
-      PROVE  Phases' = Phases /\ Work' \subseteq Work /\ <<<<o, d>>, k>> \in Work \ Work'
-  BY <1>3 DEF Spends, Phases, May, Awake, Work
-<1> QED
-  BY <1>1, <1>2, <1>3 DEF Progress, Falls
 
-LEMMA Resting == UNCHANGED vars => UNCHANGED Phases /\ UNCHANGED Work /\ (Inv => Inv')
-  BY DEF vars, Phases, Work, May, Left, Awake, On, Inv, Types, Traffic, OneEach, Answers, Alive, Informs, Wakes,
-         Fits, Flies, IsLargest
+LEMMA Resting == UNCHANGED vars => (Inv => Inv') /\ \A o, d, k : UNCHANGED <<May(o, k), Left(o, d, k)>>
+  BY DEF vars, May, Left, Awake, On, Inv, Types, Traffic, OneEach, Answers, Alive, Informs, Wakes, Fits, Flies,
+         IsLargest
 
 LEMMA AlwaysInv == Spec => []Inv
 <1>1. Init => Inv
   BY ArrangementAssumption, SingleAtFirst
   DEF Init, Inv, Types, Net, Edges, Traffic, OneEach, Answers, Alive, Informs, Wakes, On, Out, Awake
-<1>2. Inv /\ [Next]_vars => Inv'
-  BY Stepping, Resting
 <1> QED
-  BY <1>1, <1>2, PTL DEF Spec
-
-LEMMA ComesToRest == Spec => <>[][FALSE]_vars
-<1> DEFINE S == Node \X (-1..N)
-           T == (Node \X Sides) \X (0..(2 * N))
-<1>1. IsFiniteSet(Node) /\ N \in Nat /\ IsFiniteSet(Sides)
-  BY Cycle, Basics DEF IsCycle, Sides
-<1>2. IsFiniteSet(S) /\ IsFiniteSet(T)
-  BY <1>1, FS_Product, FS_Interval
-<1>3. [](Phases \subseteq S /\ Work \subseteq T) /\ [][Falls(Phases, Work)]_vars /\ [][vars' # vars]_<<Phases, Work>>
-        => <>[][FALSE]_vars
-  BY <1>2, SetsRunOut
-<1>4. Phases \subseteq S /\ Work \subseteq T
-  BY DEF Phases, Work
-<1>5. Inv /\ [Next]_vars => [Falls(Phases, Work)]_vars /\ [vars' # vars]_<<Phases, Work>>
-  BY Stepping, Resting
-<1> QED
-  BY <1>3, <1>4, <1>5, AlwaysInv, PTL DEF Spec
+  BY <1>1, Stepping, Resting, PTL DEF Spec, Progress
 
 Deliver(p, q) == \E m \in Arriving(chan, q, p) : Receive(p, q, m)
 Waits(p, q)   == Arriving(chan, q, p) # {}
 
-LEMMA Drains == ASSUME NEW p \in Node, NEW q \in Node PROVE FairSpec => <>[]~ Waits(p, q)
-<1>1. Inv /\ Waits(p, q) /\ Awake(p) => ENABLED <<Deliver(p, q)>>_vars
-  <2>1. Inv /\ Waits(p, q) => \E m \in Arriving(chan, q, p) : m.type \in {"Elect", "Ok", "Leader"}
-    BY Fields DEF Inv, Net, In, Waits
-  <2>2. Inv /\ Waits(p, q) /\ Awake(p) => ENABLED (Inv /\ Deliver(p, q))
-    BY <2>1, ExpandENABLED DEF Awake, Deliver, Receive, ReceiveElect, ReceiveOk, ReceiveLeader, Wins, Learns
-  <2>3. Inv /\ Deliver(p, q) => <<Deliver(p, q)>>_vars
-    BY Stepping, Resting DEF Next, Deliver, Falls
-  <2> QED
-    BY <2>2, <2>3, ENABLEDaxioms
-<1>2. Inv /\ Waits(p, q) /\ ~ Awake(p) => ENABLED <<Wake(p)>>_vars
-  BY ExpandENABLED DEF Inv, Types, Waits, Awake, Wake, Start, vars
-<1>3. UNCHANGED vars => (Waits(p, q) => Waits(p, q)') /\ (Awake(p) <=> Awake(p)')
-  BY DEF vars, Waits, Awake
-<1>4. FairSpec => Spec /\ WF_vars(Wake(p)) /\ WF_vars(Deliver(p, q))
-  BY DEF FairSpec, Fairness, Deliver
+LEMMA Ready ==
+  ASSUME NEW p \in Node, NEW q \in Node PROVE Inv /\ Waits(p, q) /\ Awake(p) => ENABLED <<Deliver(p, q)>>_vars
+<1>1. Inv /\ Waits(p, q) => \E m \in Arriving(chan, q, p) : m.type \in {"Elect", "Ok", "Leader"}
+  BY Fields DEF Inv, Net, In, Waits
+<1>2. Inv /\ Waits(p, q) /\ Awake(p) => ENABLED (Inv /\ Deliver(p, q))
+  BY <1>1, ExpandENABLED DEF Awake, Deliver, Receive, ReceiveElect, ReceiveOk, ReceiveLeader, Wins, Learns
+<1>3. Inv /\ Deliver(p, q) => <<Deliver(p, q)>>_vars
+  BY Stepping, Resting DEF Next, Deliver, Progress, Gains, Spends
 <1> QED
-  BY <1>1, <1>2, <1>3, <1>4, AlwaysInv, ComesToRest, PTL
+  BY <1>2, <1>3, ENABLEDaxioms
+
+LEMMA CanWake == \A p, q \in Node : Inv /\ Waits(p, q) /\ ~ Awake(p) => ENABLED <<Wake(p)>>_vars
+  BY ExpandENABLED DEF Inv, Types, Waits, Awake, Wake, Start, vars
+
+LEMMA Waking == (\A p \in Node : Wake(p) => Start(p)) /\ (Inv /\ [Next]_vars /\ Started => Started')
+  BY DEF Inv, Types, Wake, Started, Next, vars, Start, Receive, ReceiveElect, ReceiveOk, ReceiveLeader, Wins
 
 LEMMA AtTheEnd == Inv /\ Started /\ (\A p \in Node : \A q \in Node : ~ Waits(p, q)) => EveryoneKnows
 <1> HAVE Inv /\ Started /\ \A p \in Node : \A q \in Node : ~ Waits(p, q)
@@ -383,24 +316,21 @@ LEMMA AtTheEnd == Inv /\ Started /\ (\A p \in Node : \A q \in Node : ~ Waits(p, 
   BY <1>1, <1>2, <1>3 DEF Inv, Wakes, Started, Awake, Directions
 <1>5. C = Node
   BY <1>4, RingAssumption, AllAround
-<1>6. PICK f : f = id /\ IsFiniteSet(Node) /\ Node # {} /\ \A x \in Node : f[x] \in Nat
+<1>6. PICK w \in Node : \A y \in Node : id[y] =< id[w]
   BY RingAssumption DEF Inv, Types, IsRing
-<1>7. PICK w \in Node : \A y \in Node : f[y] < f[w] \/ (f[y] = f[w] /\ f[y] =< f[w])
-  BY <1>6, Highest
-<1>8. IsLargest(w) /\ Awake(w)
-  BY <1>3, <1>5, <1>6, <1>7 DEF IsLargest
 <1> QED
-  BY <1>2, <1>8 DEF Inv, Types, Alive, Informs, Flies, Awake, EveryoneKnows
+  BY <1>2, <1>3, <1>5, <1>6 DEF IsLargest, Inv, Types, Alive, Informs, Flies, Awake, EveryoneKnows
+
+LEMMA Sizes == IsFiniteSet(Node) /\ N \in Nat /\ IsFiniteSet(Sides)
+  BY Cycle, Basics DEF IsCycle, Sides
+
+\* Every step starts a node, ends a phase or elects, or else uses up a hop that a message could still make.
+Elects_Rank ==
+  <<{<<o, k>> \in Node \X (-1..N) : May(o, k)}, {<<o, d, k>> \in Node \X Sides \X (0..(2 * N)) : Left(o, d, k)}>>
+
+Elects_Helpful == \E p, q \in Node : Waits(p, q) /\ IF Awake(p) THEN Deliver(p, q) ELSE Wake(p)
 
 THEOREM Elects == FairSpec => EveryoneLearns
-<1> IsFiniteSet(Node)
-  BY Cycle DEF IsCycle
-<1>1. ASSUME NEW p \in Node PROVE FairSpec => <>[](\A q \in Node : ~ Waits(p, q))
-  BY Drains, EventuallyAll
-<1>2. FairSpec => <>[](\A p \in Node : \A q \in Node : ~ Waits(p, q))
-  BY <1>1, EventuallyAll
-<1>3. Inv /\ [Next]_vars /\ Started => Started'
-  BY DEF Inv, Types, Started, Next, vars, Start, Receive, ReceiveElect, ReceiveOk, ReceiveLeader, Wins
-<1> QED
-  BY <1>2, <1>3, AtTheEnd, AlwaysInv, PTL DEF FairSpec, Spec, EveryoneLearns
+  BY AlwaysInv, Stepping, Resting, Ready, CanWake, Waking, AtTheEnd, Sizes
+     DEF Next, vars, Deliver, Progress, Gains, Spends, May, Waits, Awake
 =============================================================================

@@ -46,24 +46,18 @@ LEMMA Numbers == id \in Arrangement => Identity \subseteq Nat /\ \A p \in Node :
 LEMMA Sending ==
   ASSUME NEW c, NEW I, Net(c, I), NEW p \in Node, NEW x \in Messages, x.id \in I, NEW d, d = Sent(c, p, Succ[p], x)
   PROVE  Net(d, I) /\ \A q \in Node : Out(d, q) = IF q = p THEN Append(Out(c, q), x) ELSE Out(c, q)
-<1>1. /\ d \in [Edges -> Seq(Messages)]
-      /\ \A q \in Node : Out(c, q) \in Seq(Messages) /\ Out(d, q) = IF q = p THEN Append(Out(c, q), x) ELSE Out(c, q)
-  BY Ring DEF Net, Sent, Out
-<1> QED
-  BY <1>1 DEF Net
+  BY Ring, \A q \in Node : Out(c, q) \in Seq(Messages) DEF Net, Sent, Out
+
+\* Network c is what is left when p has taken m from q.
+Takes(p, q, m, c) ==
+  /\ p = Succ[q] /\ Out(chan, q) # << >> /\ m = Head(Out(chan, q)) /\ m \in Messages /\ m.id \in Identity
+  /\ Net(c, Identity) /\ \A a \in Node : Out(c, a) = IF a = q THEN Tail(Out(chan, a)) ELSE Out(chan, a)
+USE DEF Takes
 
 LEMMA Taking ==
-  ASSUME NEW c, NEW I, Net(c, I), NEW p \in Node, NEW q \in Node, NEW m \in Arriving(c, q, p),
-         NEW d, d = Received(c, q, p, m)
-  PROVE  /\ p = Succ[q] /\ Out(c, q) # << >> /\ m = Head(Out(c, q)) /\ m \in Messages /\ m.id \in I /\ Net(d, I)
-         /\ \A a \in Node : Out(d, a) = IF a = q THEN Tail(Out(c, a)) ELSE Out(c, a)
-<1>1. p = Succ[q] /\ Out(c, q) # << >> /\ m = Head(Out(c, q))
-  BY DEF Net, Arriving, Edges, Out
-<1>2. /\ d \in [Edges -> Seq(Messages)]
-      /\ \A a \in Node : Out(c, a) \in Seq(Messages) /\ Out(d, a) = IF a = q THEN Tail(Out(c, a)) ELSE Out(c, a)
-  BY <1>1, Ring DEF Net, Received, Out
-<1> QED
-  BY <1>1, <1>2 DEF Net
+  ASSUME Net(chan, Identity), NEW p \in Node, NEW q \in Node, NEW m \in Arriving(chan, q, p)
+  PROVE  Takes(p, q, m, Received(chan, q, p, m))
+  BY Ring, p = Succ[q], \A a \in Node : Out(chan, a) \in Seq(Messages) DEF Net, Arriving, Edges, Received, Out
 
 LEMMA Channels == Base => Lines(chan, Succ, Messages) /\ \A q \in Node : Out(chan, q) \in Seq(Messages)
   BY Ring DEF Base, Types, Net, Lines, Line, Out
@@ -74,20 +68,18 @@ LEMMA Appending == ASSUME NEW s \in Seq(Messages), NEW x \in Messages PROVE Hold
 Effects == Base' /\ Remembers /\ Forwards(chan, Succ) /\ (~ Elected /\ Elected' => Announcing(chan, Succ)')
 
 LEMMA Starting == ASSUME Base, NEW p \in Node, Start(p) PROVE Effects
-<1>1. Elect(tid[p]) \in Messages /\ Elect(tid[p]).id \in Identity /\ Identity' = Identity
-  BY Numbers DEF Base, Types, Elect, Messages, Start, Identity
-<1>2. /\ Net(chan', Identity)
+<1>1. /\ Net(chan', Identity) /\ Identity' = Identity
       /\ \A q \in Node : Out(chan', q) = IF q = p THEN Append(Out(chan, q), Elect(tid[p])) ELSE Out(chan, q)
-  BY <1>1, Sending DEF Base, Start
+  BY Numbers, Elect(tid[p]) \in Messages /\ Elect(tid[p]).id \in Identity, Sending
+     DEF Base, Types, Elect, Messages, Start, Identity
 <1> QED
-  BY <1>1, <1>2 DEF Effects, Base, Types, Start, Remembers, Forwards, Hands, Pushes, Line, Out, Elected
+  BY <1>1 DEF Effects, Base, Types, Start, Remembers, Forwards, Hands, Pushes, Line, Out, Elected
 
 LEMMA Delivering ==
   ASSUME Base, NEW p \in Node, NEW q \in Node, NEW m \in Arriving(chan, q, p), Receive(p, q, m)
   PROVE  Effects /\ vars' # vars /\ (p # q => Pops(Out(chan, q)) /\ Out(chan', q) # Out(chan, q))
 <1> DEFINE c == Received(chan, q, p, m)
-<1>1. /\ p = Succ[q] /\ Out(chan, q) # << >> /\ m = Head(Out(chan, q)) /\ m \in Messages /\ m.id \in Identity
-      /\ Net(c, Identity) /\ \A a \in Node : Out(c, a) = IF a = q THEN Tail(Out(chan, a)) ELSE Out(chan, a)
+<1>1. Takes(p, q, m, c)
   BY Taking DEF Base
 <1>2. Types /\ Identity \subseteq Nat /\ id[p] \in Identity /\ NONE \notin Nat /\ m \in Messages /\ m.id \in Identity
   BY <1>1, Numbers, NoneAssumption DEF Base, Types
@@ -135,37 +127,26 @@ LEMMA AlwaysBase == Spec => []Base
 <1> QED
   BY <1>1, EachStep, PTL DEF Spec, Effects
 
-LEMMA StaysAwake == ASSUME NEW p \in Node PROVE Base /\ [Next]_vars /\ Awake(p) => Awake(p)'
-  BY DEF Base, Types, Awake, Next, vars, Start, Receive, ReceiveFirst, ReceiveSecond, Relay, ReceiveLeader, Wins
+LEMMA StaysStarted == Base /\ [Next]_vars /\ Started => Started'
+  BY DEF Base, Types, Started, Next, vars, Start, Receive, ReceiveFirst, ReceiveSecond, Relay, ReceiveLeader, Wins
 
 LEMMA Served ==
   ASSUME NEW q \in Node, NEW p \in Node, p = Succ[q]
   PROVE  FairSpec /\ <>[](Out(chan, q) # << >>) => []<><<Deliver(p, q)>>_vars
 <1> DEFINE P == Base /\ Out(chan, q) # << >>
-<1>1. P => \E m \in Arriving(chan, q, p) : m.type \in {"Elect", "Leader"}
-  <2>1. P => Head(Out(chan, q)) \in Arriving(chan, q, p) /\ Head(Out(chan, q)) \in Messages
-    BY Ring DEF Base, Net, Out, Arriving
-  <2> QED
-    BY <2>1 DEF Messages
-<1>2. P /\ Awake(p) => ENABLED <<Deliver(p, q)>>_vars
-  <2>1. P /\ Awake(p) => status[p] \in {"first", "second", "relay", "elected"}
-    BY DEF Base, Types, Awake
-  <2>2. P /\ Awake(p) => ENABLED (Base /\ Deliver(p, q))
-    BY <1>1, <2>1, ExpandENABLED DEF Deliver, Receive, ReceiveFirst, ReceiveSecond, Relay, ReceiveLeader, Wins, Learns
-  <2>3. Base /\ Deliver(p, q) => <<Deliver(p, q)>>_vars
-    BY Delivering DEF Deliver
-  <2> QED
-    BY <2>2, <2>3, ENABLEDaxioms
-<1>3. P /\ ~ Awake(p) => ENABLED <<Wake(p)>>_vars
-  BY <1>1, ExpandENABLED DEF Base, Types, Awake, Wake, Start, vars
-<1>4. Base /\ Wake(p) => Awake(p)'
-  BY DEF Base, Types, Awake, Wake, Start
-<1>5. Base /\ [Next]_vars /\ Awake(p) => Awake(p)'
-  BY StaysAwake
-<1>6. FairSpec => Spec /\ WF_vars(Wake(p)) /\ WF_vars(Deliver(p, q))
+<1>1. P => Types /\ \E m \in Arriving(chan, q, p) : m.type \in {"Elect", "Leader"}
+  BY Ring, P => Head(Out(chan, q)) \in Messages DEF Base, Net, Out, Arriving, Messages
+<1>2. (P /\ Awake(p) => ENABLED (Base /\ Deliver(p, q))) /\ (P /\ ~ Awake(p) => ENABLED <<Wake(p)>>_vars)
+  BY <1>1, ExpandENABLED DEF Types, Awake, Wake, Start, vars, Deliver, Receive, ReceiveFirst, ReceiveSecond, Relay,
+                             ReceiveLeader, Wins, Learns
+<1>3. P /\ Awake(p) => ENABLED <<Deliver(p, q)>>_vars
+  BY <1>2, Delivering, Base /\ Deliver(p, q) => <<Deliver(p, q)>>_vars, ENABLEDaxioms DEF Deliver
+<1>4. Base /\ (Wake(p) \/ (Awake(p) /\ [Next]_vars)) => Awake(p)'
+  BY DEF Base, Types, Awake, Wake, Next, vars, Start, Receive, ReceiveFirst, ReceiveSecond, Relay, ReceiveLeader, Wins
+<1>5. FairSpec => Spec /\ WF_vars(Wake(p)) /\ WF_vars(Deliver(p, q))
   BY DEF FairSpec, Fairness, Deliver
 <1> QED
-  BY <1>2, <1>3, <1>4, <1>5, <1>6, AlwaysBase, PTL DEF Spec
+  BY <1>2, <1>3, <1>4, <1>5, AlwaysBase, PTL DEF Spec
 
 LEMMA AllLearn == FairSpec /\ <>Elected => <>[]EveryoneKnows
 <1>1. ASSUME NEW q \in Node PROVE FairSpec => IsServed(chan, Succ, q)
@@ -179,14 +160,11 @@ LEMMA AllLearn == FairSpec /\ <>Elected => <>[]EveryoneKnows
     BY <2>1, Delivering DEF Deliver, Line, Out, Pops
   <2> QED
     BY <2>2, <2>3, <2>4, AlwaysBase, PTL DEF IsServed, FairSpec
-<1>2. FairSpec => \A q \in Node : IsServed(chan, Succ, q)
-  BY <1>1
-<1>3. Relayed(chan, Succ, Messages) /\ <>Announcing(chan, Succ) => <>[]EveryoneKnows
-  BY RingAssumption, Announced
-<1>4. Init => ~ Elected
-  BY DEF Init, Elected
+<1>2. /\ FairSpec => ~ Elected /\ \A q \in Node : IsServed(chan, Succ, q)
+      /\ Relayed(chan, Succ, Messages) /\ <>Announcing(chan, Succ) => <>[]EveryoneKnows
+  BY <1>1, RingAssumption, Announced DEF FairSpec, Spec, Init, Elected
 <1> QED
-  BY <1>2, <1>3, <1>4, Channels, EachStep, AlwaysBase, PTL DEF FairSpec, Spec, Effects, Relayed
+  BY <1>2, Channels, EachStep, AlwaysBase, PTL DEF FairSpec, Spec, Effects, Relayed
 
 -----------------------------------------------------------------------------
 \* Until somebody wins. Node p has received r[p] messages and sent s[p].
@@ -199,6 +177,7 @@ Lanes(c, r, s, z, t, top) ==
     /\ \A i \in 1..Len(Out(c, q)) :
          Out(c, q)[i].type = "Elect" /\ (q = z /\ r[Succ[q]] + i = t => Out(c, q)[i].id = top)
 
+\* An active node has sent one more than it has received, and a relay as many.
 Phases(r, s) ==
   \A p \in Node :
     /\ status[p] = "asleep" => r[p] = 0 /\ s[p] = 0
@@ -215,6 +194,7 @@ Explains(w, r, s, z, t) ==
   /\ w \in Node /\ r \in Counts /\ s \in Counts /\ z \in Node /\ t \in Nat /\ IsLargest(w)
   /\ Lanes(chan, r, s, z, t, id[w]) /\ Phases(r, s) /\ Carrier(w, r, s, z, t)
 
+\* The rank counts upwards: every step raises the total of some node, which is at most 7N.
 Total(r, s) == [p \in Node |-> r[p] + s[p]]
 Totals == {f \in Counts : \E w, r, s, z, t : Explains(w, r, s, z, t) /\ f = Total(r, s)}
 
@@ -224,27 +204,21 @@ LEMMA LaneGrows ==
   PROVE  Lanes(Sent(c, p, Succ[p], Elect(v)), r, [s EXCEPT ![p] = @ + 1], z, t, top)
 <1>1. PICK x \in Messages : x = Elect(v) /\ x.type = "Elect" /\ x.id = v
   BY Elect(v) \in Messages DEF Elect, Messages
-<1>2. \A q \in Node : Out(Sent(c, p, Succ[p], x), q) = IF q = p THEN Append(Out(c, q), x) ELSE Out(c, q)
-  BY <1>1, Sending
-<1>3. \A q \in Node : Out(c, q) \in Seq(Messages) /\ Succ[q] \in Node
-  BY Ring DEF Net, Out
+<1>2. \A q \in Node : /\ Out(Sent(c, p, Succ[p], x), q) = IF q = p THEN Append(Out(c, q), x) ELSE Out(c, q)
+                      /\ Out(c, q) \in Seq(Messages) /\ Succ[q] \in Node
+  BY Ring DEF Net, Out, Sent
 <1> QED
-  BY <1>1, <1>2, <1>3 DEF Lanes, Counts
+  BY <1>1, <1>2 DEF Lanes, Counts
 
 LEMMA FirstStep ==
   ASSUME Base, NEW w, NEW r, NEW s, NEW z, NEW t, Explains(w, r, s, z, t), NEW p \in Node, Start(p)
-  PROVE  \E s2 : Explains(w, r, s2, z, t)' /\ Exceeds(Node, Total(r, s2), Total(r, s))
-<1> DEFINE s2 == [s EXCEPT ![p] = @ + 1]
-<1> USE DEF Explains, Start
+  PROVE  LET s2 == [s EXCEPT ![p] = @ + 1] IN Explains(w, r, s2, z, t)' /\ Exceeds(Node, Total(r, s2), Total(r, s))
 <1>1. Net(chan, Identity) /\ tid[p] \in Identity /\ tid[p] \in Nat /\ (p = z /\ s[p] + 1 = t => tid[p] = id[w])
-  BY Numbers DEF Base, Types, Carrier
-<1>2. Lanes(chan', r, s2, z, t, id[w])
-  BY <1>1, LaneGrows
-<1>3. Explains(w, r, s2, z, t)' /\ Exceeds(Node, Total(r, s2), Total(r, s))
-  BY <1>2 DEF Base, Types, Counts, Phases, Carrier, IsLargest, Exceeds, Total
-<1> HIDE DEF Explains, s2
+  BY Numbers DEF Explains, Start, Base, Types, Carrier
+<1>2. Lanes(chan', r, [s EXCEPT ![p] = @ + 1], z, t, id[w])
+  BY <1>1, LaneGrows DEF Explains, Start
 <1> QED
-  BY <1>3
+  BY <1>2 DEF Explains, Start, Base, Types, Counts, Phases, Carrier, IsLargest, Exceeds, Total
 
 LEMMA LaterStep ==
   ASSUME Base, NEW w, NEW r, NEW s, NEW z, NEW t, Explains(w, r, s, z, t), ~ Elected, ~ Elected',
@@ -254,8 +228,7 @@ LEMMA LaterStep ==
            r2 == [r EXCEPT ![p] = @ + 1]
 <1> w \in Node /\ r \in Counts /\ s \in Counts /\ z \in Node /\ t \in Nat
   BY DEF Explains
-<1>1. /\ p = Succ[q] /\ Out(chan, q) # << >> /\ m = Head(Out(chan, q)) /\ m \in Messages /\ m.id \in Identity
-      /\ Net(c, Identity) /\ \A a \in Node : Out(c, a) = IF a = q THEN Tail(Out(chan, a)) ELSE Out(chan, a)
+<1>1. Takes(p, q, m, c)
   BY Taking DEF Base
 <1>2. /\ p = Succ[q] /\ \A a \in Node : Succ[a] \in Node /\ (Succ[a] = p => a = q)
       /\ Dist(w, q) \in Nat /\ Dist(w, z) \in Nat /\ (w # p => Dist(w, p) = Dist(w, q) + 1)
@@ -276,10 +249,8 @@ LEMMA LaterStep ==
                       ELSE IF status[p] = "second" /\ sends THEN "first" ELSE "relay"
       /\ status[p] = "first" => ntid'[p] = m.id
       /\ \A n \in Node \ {p} : status'[n] = status[n] /\ tid'[n] = tid[n] /\ ntid'[n] = ntid[n]
-  <2>1. m = Elect(m.id) /\ m.type = "Elect" /\ Types
-    BY <1>1, <1>3, <1>4 DEF Messages, Elect
-  <2> QED
-    BY <1>5, <2>1 DEF Types, Elected, Receive, ReceiveFirst, ReceiveSecond, Relay, ReceiveLeader, Wins, Learns
+  BY <1>1, m.type = "Elect" /\ Types, <1>3, <1>4, <1>5, m = Elect(m.id)
+     DEF Messages, Elect, Types, Elected, Receive, ReceiveFirst, ReceiveSecond, Relay, ReceiveLeader, Wins, Learns
 \* If p takes the largest identity, it becomes the carrier.
 <1>7. PICK y \in Node, u \in Nat :
         IF q = z /\ r[p] + 1 = t THEN y = p /\ u = (IF status[p] = "first" THEN t + 2 ELSE t) ELSE y = z /\ u = t
@@ -304,14 +275,10 @@ LEMMA LaterStep ==
 
 LEMMA Counting ==
   ASSUME Base, ~ Elected, ~ Elected', Next, NEW f \in Totals PROVE \E g \in Totals' : Exceeds(Node, g, f)
-<1>1. PICK w, r, s, z, t : Explains(w, r, s, z, t) /\ f = Total(r, s)
-  BY DEF Totals
-<1>2. PICK r2, s2, y, u : Explains(w, r2, s2, y, u)' /\ Exceeds(Node, Total(r2, s2), f)
-  BY <1>1, FirstStep, LaterStep DEF Next
-<1>3. Total(r2, s2) \in Counts
-  BY <1>2 DEF Explains, Total, Counts
+<1>1. PICK w, r, s, z, t : Explains(w, r, s, z, t)' /\ Exceeds(Node, Total(r, s), f)
+  BY FirstStep, LaterStep DEF Totals, Next
 <1> QED
-  BY <1>2, <1>3 DEF Totals
+  BY <1>1, Total(r, s) \in Counts, Total(r, s) \in Totals' DEF Totals, Explains, Total, Counts
 
 LEMMA Bounded == ASSUME Base, ~ Elected PROVE Totals \subseteq [Node -> 0..(7 * N)]
 <1> SUFFICES ASSUME NEW w, NEW r, NEW s, NEW z, NEW t, Explains(w, r, s, z, t)
@@ -344,76 +311,42 @@ LEMMA NeverStuck == Base /\ ~ Elected /\ Totals # {} /\ Started => ~ \A q \in No
 <1>2. ASSUME NEW a \in Node PROVE \A p \in Node : r[p] >= s[a]
   <2>1. PICK C \in SUBSET Node : C = {p \in Node : r[p] >= s[a]}
     OBVIOUS
-  <2>2. Succ[a] \in C /\ \A p \in C : Succ[p] \in C
-    BY <1>1, <2>1 DEF Counts
-  <2>3. C = Node
-    BY <2>2, RingAssumption, RingInduction
   <2> QED
-    BY <2>1, <2>3
-<1>3. PICK a \in Node : s[a] > 0
-  BY <1>1 DEF Started, Awake
-<1>4. r[z] >= s[a] /\ r[z] >= s[z] /\ r[z] \in Nat /\ s[z] \in Nat /\ s[a] \in Nat /\ r[Succ[z]] = s[z]
-  BY <1>1, <1>2 DEF Counts
-<1>5. status[z] \in {"asleep", "second"}
-  BY <1>4 DEF Explains, Carrier
-<1>6. r[z] = 0 \/ s[z] = r[z] + 1
-  BY <1>5 DEF Explains, Phases
+    BY <1>1, <2>1, Succ[a] \in C /\ \A p \in C : Succ[p] \in C, C = Node, RingAssumption, RingInduction DEF Counts
+<1>3. r[z] > 0 /\ r[z] >= s[z] /\ r[Succ[z]] = s[z]
+  BY <1>1, <1>2 DEF Started, Awake, Counts
 <1> QED
-  BY <1>3, <1>4, <1>6
+  BY <1>3, status[z] \in {"asleep", "second"} DEF Explains, Carrier, Phases, Counts
 
-LEMMA AtFirst == ASSUME Init PROVE Totals # {}
-<1>1. PICK w \in Node : IsLargest(w)
-  BY Ring, LargestNode DEF Init
-<1> DEFINE none == [p \in Node |-> 0]
-<1>2. Explains(w, none, none, w, 1) /\ Total(none, none) \in Counts
-  BY <1>1, Ring DEF Init, Explains, Counts, Lanes, Phases, Carrier, Out, NoMessages, Edges, Total
-<1> HIDE DEF none
-<1> QED
-  BY <1>2, Total(none, none) \in Totals DEF Totals
-
-LEMMA SomeoneWins == FairSpec /\ <>Started => <>Elected
-<1> DEFINE H == FairSpec /\ []~ Elected
-           K == 7 * N
-<1>1. IsFiniteSet(Node) /\ K \in Nat
-  BY Ring
-<1>2. Base /\ ~ Elected /\ ~ Elected' /\ [Next]_vars =>
+LEMMA ComesToRest == Spec /\ []~ Elected => [](Totals # {}) /\ <>[][FALSE]_vars
+<1> DEFINE K    == 7 * N
+           none == [p \in Node |-> 0]
+<1>1. Init => \E w \in Node : Explains(w, none, none, w, 1) /\ Total(none, none) \in Counts
+  BY Ring, LargestNode DEF Init, Explains, Counts, Lanes, Phases, Carrier, Out, NoMessages, Edges, Total
+<1>2. (Init => Totals # {}) /\ (Base /\ ~ Elected => Totals \subseteq [Node -> 0..K])
+  BY <1>1, Init => Total(none, none) \in Totals, Bounded DEF Totals
+<1>3. Base /\ ~ Elected /\ ~ Elected' /\ [Next]_vars =>
         /\ [\A f \in Totals : \E g \in Totals' : Exceeds(Node, g, f)]_vars /\ [vars' # vars]_Totals
         /\ Totals # {} => (Totals # {})'
-  <2>1. UNCHANGED vars => UNCHANGED Totals
-    BY DEF vars, Totals, Explains, Phases, Carrier, IsLargest
-  <2> QED
-    BY <2>1, Counting
-<1>3. Init => Totals # {}
-  BY AtFirst
-<1>4. H => [](Totals # {})
-  BY <1>2, <1>3, AlwaysBase, PTL DEF FairSpec, Spec
-<1>5. H => <>[][FALSE]_vars
-  <2>1. /\ <>[](Totals \subseteq [Node -> 0..K] /\ Totals # {})
-        /\ <>[][\A f \in Totals : \E g \in Totals' : Exceeds(Node, g, f)]_vars
-        /\ <>[][vars' # vars]_Totals
-        => <>[][FALSE]_vars
-    BY <1>1, CountsRunOut
-  <2>2. Base /\ ~ Elected => Totals \subseteq [Node -> 0..K]
-    BY Bounded
-  <2> QED
-    BY <1>2, <1>4, <2>1, <2>2, AlwaysBase, PTL DEF FairSpec, Spec
-<1>6. ASSUME NEW q \in Node PROVE H => <>[](Out(chan, q) = << >>)
-  <2>1. PICK p \in Node : p = Succ[q]
-    BY Ring
-  <2>2. FairSpec /\ <>[](Out(chan, q) # << >>) => []<><<Deliver(p, q)>>_vars
-    BY <2>1, Served
-  <2>3. (Out(chan, q) = << >> \/ Out(chan, q) # << >>)
-          /\ (UNCHANGED vars /\ Out(chan, q) = << >> => (Out(chan, q) = << >>)')
+  BY Counting, UNCHANGED vars => UNCHANGED Totals DEF vars, Totals, Explains, Phases, Carrier, IsLargest
+<1>4. /\ <>[](Totals \subseteq [Node -> 0..K] /\ Totals # {})
+      /\ <>[][\A f \in Totals : \E g \in Totals' : Exceeds(Node, g, f)]_vars /\ <>[][vars' # vars]_Totals
+      => <>[][FALSE]_vars
+  BY IsFiniteSet(Node) /\ K \in Nat, Ring, CountsRunOut
+<1> QED
+  BY <1>2, <1>3, <1>4, AlwaysBase, PTL DEF Spec
+
+LEMMA AtRest == FairSpec /\ <>[][FALSE]_vars => <>[](\A q \in Node : Out(chan, q) = << >>)
+<1>1. ASSUME NEW q \in Node PROVE FairSpec /\ <>[][FALSE]_vars => <>[](Out(chan, q) = << >>)
+  <2>1. FairSpec /\ <>[](Out(chan, q) # << >>) => []<><<Deliver(Succ[q], q)>>_vars
+    BY Ring, Served
+  <2>2. Out(chan, q) # << >> \/ (Out(chan, q) = << >> /\ (UNCHANGED vars => (Out(chan, q) = << >>)'))
     BY DEF vars
   <2> QED
-    BY <1>5, <2>2, <2>3, PTL
-<1>7. H => <>[](\A q \in Node : Out(chan, q) = << >>)
-  BY <1>1, <1>6, EventuallyAll
-<1>8. Base /\ [Next]_vars /\ Started => Started'
-  BY StaysAwake DEF Started, Awake
+    BY <2>1, <2>2, PTL
 <1> QED
-  BY <1>4, <1>7, <1>8, NeverStuck, AlwaysBase, PTL DEF FairSpec, Spec
+  BY <1>1, Ring, EventuallyAll
 
 THEOREM Elects == FairSpec => EveryoneLearns
-  BY SomeoneWins, AllLearn, PTL DEF EveryoneLearns
+  BY AlwaysBase, StaysStarted, ComesToRest, AtRest, NeverStuck, AllLearn, PTL DEF FairSpec, Spec, EveryoneLearns
 =============================================================================
