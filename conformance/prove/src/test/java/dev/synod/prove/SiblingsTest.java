@@ -48,7 +48,8 @@ class SiblingsTest {
             "leadsWhileItIsBehind", "forgetsThePromiseOnRestart", "ignoresTheReports", "trustsAMinority", "promisesSlotBySlot");
     /** Proofs of only some of their algorithm's safety properties, which a mistake may leave true. */
     private static final Pattern PARTIAL = Pattern.compile("(SetAgreement|TwoLocks|AlphaSynchronizer|LamportClock|VectorClock"
-            + "|CausalBroadcast|ChandyLamport|Tarry|Cheung|AwerbuchDfs|FloodSetValidity|SnapshotCompletes)_proof.tla");
+            + "|CausalBroadcast|ChandyLamport|Tarry|Cheung|AwerbuchDfs|FloodSetValidity|SnapshotCompletes"
+            + "|AllToAllEnds)_proof.tla");
     private static final Pattern REPLACED = Pattern.compile("(\\w+) <- (\\w+)");
 
     @TempDir
