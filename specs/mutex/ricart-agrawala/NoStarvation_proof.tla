@@ -8,7 +8,7 @@
 (* A request to another process is in transit, then perhaps deferred, and  *)
 (* then its reply is in transit. The first part proves this invariant.     *)
 (*                                                                         *)
-(* The rank of a waiting process p says how far the requests have come     *)
+(* The rank of a waiting process p says how far the requests have to go    *)
 (* that are not later than its own. A process that has heard from p makes  *)
 (* only later ones, so the rank never rises. The earliest request is       *)
 (* deferred by nobody, so a fair step moves it on.                         *)
@@ -44,7 +44,7 @@ Counts == \A p \in Process : outstanding[p] = Cardinality({q \in Process : Unset
 
 Inv == Facts /\ Counts
 
-\* How far a has come with b. In stage 2 it has the permission of b, and in stage 1 it is inside.
+\* How far a has yet to go with b. In stage 2 it has the permission of b, and in stage 1 it is inside.
 Stage(a, b) ==
   IF mode[a] = "idle" THEN 0 ELSE IF mode[a] = "critical" THEN 1
   ELSE IF Asking(a, b) THEN 5 ELSE IF Deferred(a, b) THEN 4 ELSE IF Answered(a, b) THEN 3 ELSE 2
@@ -65,7 +65,7 @@ LEMMA Basics ==
 LEMMA NoneMissing == Counts => \A p \in Process : outstanding[p] = 0 <=> \A q \in Process : ~ Unsettled(p, q)
   BY ProcessAssumption DEF Counts
 
-\* The step changes whether p's requests to Q are settled, and no others: none, or one that is answered, or all.
+\* The step settles or opens exactly the requests of p to Q: it changes none, settles one, or opens all.
 Recounts(p, Q) ==
   /\ \A a, b \in Process : Unsettled(a, b)' <=> IF a = p /\ b \in Q THEN ~ Unsettled(a, b) ELSE Unsettled(a, b)
   /\ \/ Q = {} /\ outstanding' = outstanding
