@@ -20,31 +20,30 @@ Pass == [type |-> "Privilege"]
 
 Linked(p, q) == <<p, q>> \in Edges
 
-\* These three are about any holders h, queues s, flags a and network c, since they also hold in the middle of a step.
-Types(h, s, a, c) ==
-  /\ h \in [Process -> Process] /\ s \in [Process -> Seq(Process)] /\ a \in [Process -> BOOLEAN]
-  /\ \A p \in Process : Distinct(s[p]) /\ (IF h[p] = p THEN ~ a[p] ELSE Linked(p, h[p]))
-  /\ IsNetwork(c, Edges) /\ \A p, q, m : Count(c, p, q, m) > 0 => m \in {Ask, Pass}
+\* A process points to itself or to a neighbour, and nobody stands in a queue twice.
+Types ==
+  /\ mode \in [Process -> Modes] /\ holder \in [Process -> Process] /\ queue \in [Process -> Seq(Process)]
+  /\ asked \in [Process -> BOOLEAN] /\ \A p \in Process : Distinct(queue[p]) /\ (holder[p] # p => Linked(p, holder[p]))
+  /\ IsNetwork(chan, Edges) /\ \A p, q, m : Count(chan, p, q, m) > 0 => m \in {Ask, Pass}
 
 \* An open request is under way, or in the neighbour's queue, or being answered.
-OpenRequests(h, s, a, c) ==
-  \A p, q \in Process :
-    p # q => Count(c, p, q, Ask) + One(In(p, s[q])) + Count(c, q, p, Pass) = One(a[p] /\ h[p] = q)
+OpenRequests ==
+  \A p, q \in Process : p # q =>
+    Count(chan, p, q, Ask) + One(In(p, queue[q])) + Count(chan, q, p, Pass) = One(asked[p] /\ holder[p] = q)
 
 \* Of two neighbours one points to the other, and both only while the privilege is between them.
-Pointers(h, c) ==
-  \A p, q \in Process : Linked(p, q) => One(h[p] = q) + One(h[q] = p) = 1 + Count(c, p, q, Pass) + Count(c, q, p, Pass)
+Pointers ==
+  \A p, q \in Process : Linked(p, q) =>
+    One(holder[p] = q) + One(holder[q] = p) = 1 + Count(chan, p, q, Pass) + Count(chan, q, p, Pass)
 
-Sound(h, s, a, c) == Types(h, s, a, c) /\ OpenRequests(h, s, a, c) /\ Pointers(h, c)
-
-\* At the end of a step p has done what it can for its queue.
+\* Process p has done what it can for its queue: it has asked for the privilege, or is inside, or is about to enter.
 Attentive(p) ==
   /\ asked[p] <=> holder[p] # p /\ queue[p] # << >>
   /\ mode[p] = "requesting" <=> In(p, queue[p])
   /\ mode[p] = "critical" => holder[p] = p
   /\ holder[p] = p /\ queue[p] # << >> => mode[p] = "critical" \/ Head(queue[p]) = p
 
-Inv == mode \in [Process -> Modes] /\ Sound(holder, queue, asked, chan) /\ \A p \in Process : Attentive(p)
+Inv == Types /\ OpenRequests /\ Pointers /\ \A p \in Process : Attentive(p)
 
 \* The queue of p is not empty, and does not advance in this step.
 Stalls(p) == queue[p] # << >> /\ [~ Pops(queue[p])]_(queue[p])
@@ -53,7 +52,7 @@ Stalls(p) == queue[p] # << >> /\ [~ Pops(queue[p])]_(queue[p])
 Moves(p) ==
   /\ [Pushes(queue[p]) \/ Pops(queue[p])]_(queue[p])
   /\ mode[p] = "requesting" => mode'[p] \in {"requesting", "critical"}
-  /\ Stalls(p) => holder'[p] \in {holder[p], p} /\ (mode'[p] = "critical" => mode[p] = "critical")
+  /\ Stalls(p) => holder'[p] \in {holder[p], p} /\ (mode'[p] = "critical" <=> mode[p] = "critical")
   /\ Stalls(p) /\ holder'[p] # p =>
        \A q : Count(chan', p, q, Ask) =< Count(chan, p, q, Ask) /\ Count(chan', q, p, Pass) >= Count(chan, q, p, Pass)
 
@@ -96,210 +95,121 @@ LEMMA Basics ==
   /\ Ask # Pass /\ Ask.type = "Request" /\ Pass.type = "Privilege"
   BY Links DEF Adjacent, Ask, Pass
 
-LEMMA Counts == ASSUME Inv PROVE \A p, q, m : Count(chan, p, q, m) \in Nat
-  BY CountType DEF Inv, Sound, Types
+\* All steps but Enter are alike: p treats its own request as an Ask from itself, and its exit as a Pass from itself.
+Handles(p, q, m) == Gets(p, q, m) \/ (q = p /\ m = Ask /\ Request(p)) \/ (q = p /\ m = Pass /\ Exit(p))
 
-\* The middle of a step of p: it has taken in what happened, and is about to serve its queue.
-Amid(p, h, s, a, c, inside) ==
-  /\ Sound([holder EXCEPT ![p] = h], [queue EXCEPT ![p] = s], [asked EXCEPT ![p] = a], c)
-  /\ mode' \in [Process -> Modes] /\ \A x \in Process \ {p} : mode'[x] = mode[x]
-  /\ (inside <=> mode'[p] = "critical") /\ (inside => h = p /\ mode[p] = "critical")
-  /\ (mode'[p] = "requesting" <=> In(p, s)) /\ (mode[p] = "requesting" => In(p, s)) /\ (a => s # << >>)
-  /\ h = p \/ (h = holder[p] /\ a = asked[p])
-  /\ s = queue[p] \/ \E q : s = Append(queue[p], q) /\ (Gives(p, h, s, inside) => queue[p] = << >> /\ Tail(s) = << >>)
-  /\ \A x, y : /\ Count(c, x, y, Ask) =< Count(chan, x, y, Ask)
-               /\ y # p \/ h # p => Count(c, x, y, Pass) = Count(chan, x, y, Pass)
-
-LEMMA Serving ==
-  ASSUME Inv, NEW p \in Process, NEW h, NEW s, NEW a, NEW c, NEW inside,
-         Amid(p, h, s, a, c, inside), Serve(p, h, s, a, c, inside)
-  PROVE  Step /\ \A x, y, m : x # p => Count(chan', x, y, m) = Count(c, x, y, m)
-<1> DEFINE gives   == Gives(p, h, s, inside)
-           towards == IF gives THEN Head(s) ELSE h
-           left    == IF gives THEN Tail(s) ELSE s
-           asks    == towards # p /\ left # << >> /\ ~ a
-           given   == IF gives THEN Sent(c, p, towards, Pass) ELSE c
-<1>1. PICK H, Q, A : /\ H = [holder EXCEPT ![p] = h] /\ Q = [queue EXCEPT ![p] = s] /\ A = [asked EXCEPT ![p] = a]
-                     /\ Types(H, Q, A, c) /\ OpenRequests(H, Q, A, c) /\ Pointers(H, c)
-  BY DEF Amid, Sound
-<1>2. /\ holder \in [Process -> Process] /\ queue \in [Process -> Seq(Process)] /\ asked \in [Process -> BOOLEAN]
-      /\ IsNetwork(c, Edges)
-  BY <1>1 DEF Inv, Sound, Types
-<1>3. /\ H[p] = h /\ Q[p] = s /\ A[p] = a
-      /\ \A x \in Process \ {p} : H[x] = holder[x] /\ Q[x] = queue[x] /\ A[x] = asked[x]
-  BY <1>1, <1>2
-<1>4. /\ h \in Process /\ s \in Seq(Process) /\ Distinct(s) /\ a \in BOOLEAN /\ (IF h = p THEN ~ a ELSE Linked(p, h))
-      /\ \A x, y, m : Count(c, x, y, m) \in Nat
-  BY <1>1, <1>3, CountType DEF Types
-<1>5. /\ towards \in Process /\ left \in Seq(Process) /\ Distinct(left) /\ (gives => left # s /\ In(towards, s))
-      /\ \A y : In(y, left) <=> In(y, s) /\ ~ (gives /\ y = towards)
-  BY <1>4, Advancing DEF Gives
-<1>6. IF gives THEN h = p /\ ~ inside /\ towards # p /\ s # << >> /\ left = Tail(s)
-               ELSE towards = h /\ left = s /\ (h = p /\ s # << >> => inside \/ Head(s) = p)
-  BY DEF Gives
-<1>7. /\ holder' = [holder EXCEPT ![p] = towards] /\ queue' = [queue EXCEPT ![p] = left]
-      /\ asked' = [asked EXCEPT ![p] = a \/ asks] /\ chan' = IF asks THEN Sent(given, p, towards, Ask) ELSE given
-  BY DEF Serve, Ask, Pass
-<1> HIDE DEF towards, left
-<1>8. towards # p => Linked(p, towards)
-  BY <1>1, <1>3, <1>4, <1>5, <1>6, Basics DEF Types, OpenRequests, One
+LEMMA Handling ==
+  ASSUME Inv, NEW p \in Process, NEW q \in Process, NEW m, Handles(p, q, m)
+  PROVE  Step /\ (q # p => Count(chan, q, p, m) = 1 /\ Count(chan', q, p, m) = 0)
+<1> Types /\ Attentive(p) /\ queue[p] \in Seq(Process) /\ \A x, y, k : Count(chan, x, y, k) \in Nat
+  BY CountType DEF Inv, Types
+<1> USE Basics DEF Types, Attentive, One
+<1>1. /\ m \in {Ask, Pass} /\ mode' \in [Process -> Modes] /\ \A x \in Process \ {p} : mode'[x] = mode[x]
+      /\ IF q # p THEN Linked(q, p) /\ Count(chan, q, p, m) > 0 /\ mode'[p] = mode[p]
+         ELSE IF m = Ask THEN mode[p] = "idle" /\ mode'[p] = "requesting"
+         ELSE mode[p] = "critical" /\ mode'[p] = "idle"
+  BY CountType DEF Handles, Gets, Request, Exit, ReceiveRequest, ReceivePrivilege, Linked, Modes
+<1>2. /\ q # p => Count(chan, q, p, m) = 1
+      /\ IF m = Ask THEN ~ In(q, queue[p]) ELSE holder[p] = q /\ (q # p => asked[p])
+  BY <1>1 DEF Inv, OpenRequests
+\* First p takes m in, which leaves the network c and the queue s.
+<1>3. PICK c : /\ c = (IF q = p THEN chan ELSE Received(chan, q, p, m)) /\ IsNetwork(c, Edges)
+               /\ \A x, y, k : Count(c, x, y, k) = Count(chan, x, y, k) - One(q # p /\ x = q /\ y = p /\ k = m)
+  BY q # p => m \in Arriving(chan, q, p), CountReceived DEF Handles, Gets
+<1>4. PICK s \in Seq(Process) :
+        /\ Distinct(s) /\ \A y : In(y, s) <=> In(y, queue[p]) \/ (m = Ask /\ y = q)
+        /\ s = (IF m = Ask THEN Append(queue[p], q) ELSE queue[p])
+        /\ m = Ask => s # << >> /\ IF queue[p] = << >> THEN Tail(s) = << >> ELSE Head(s) = Head(queue[p])
+  BY <1>2, Joining
+\* Then it serves its queue.
+<1>5. PICK h, a, inside : /\ Serve(p, h, s, a, c, inside) /\ h = (IF m = Ask THEN holder[p] ELSE p)
+                          /\ (a <=> m = Ask /\ asked[p]) /\ (inside <=> mode'[p] = "critical")
+  BY <1>1, <1>2, <1>3, <1>4 DEF Handles, Gets, Request, Exit, ReceiveRequest, ReceivePrivilege, Queued
+<1> DEFINE gives == Gives(p, h, s, inside)
+           to    == IF gives THEN Head(s) ELSE h
+           left  == IF gives THEN Tail(s) ELSE s
+           asks  == to # p /\ left # << >> /\ ~ a
+           given == IF gives THEN Sent(c, p, to, Pass) ELSE c
+<1>6. /\ holder' = [holder EXCEPT ![p] = to] /\ queue' = [queue EXCEPT ![p] = left]
+      /\ asked' = [asked EXCEPT ![p] = a \/ asks] /\ chan' = IF asks THEN Sent(given, p, to, Ask) ELSE given
+  BY ONLY <1>5 DEF Serve, Ask, Pass
+<1>7. /\ to \in Process /\ left \in Seq(Process) /\ Distinct(left) /\ (s # << >> => In(Head(s), s))
+      /\ \A y : In(y, left) <=> In(y, s) /\ ~ (gives /\ y = to)
+      /\ IF gives THEN h = p /\ ~ inside /\ to # p /\ s # << >> /\ to = Head(s) /\ left = Tail(s) /\ left # s
+                  ELSE to = h /\ left = s /\ (h = p /\ s # << >> => inside \/ Head(s) = p)
+  BY <1>4, <1>5, Advancing DEF Gives
+<1> HIDE DEF to, left
+<1>8. to # p => Linked(p, to)
+  BY <1>1, <1>4, <1>5, <1>7 DEF Inv, OpenRequests
 <1>9. /\ IsNetwork(chan', Edges)
-      /\ \A x, y, m : Count(chan', x, y, m) = Count(c, x, y, m) + One(gives /\ x = p /\ y = towards /\ m = Pass)
-                                                                + One(asks /\ x = p /\ y = towards /\ m = Ask)
-  <2>1. /\ IsNetwork(given, Edges)
-        /\ \A x, y, m : Count(given, x, y, m) = Count(c, x, y, m) + One(gives /\ x = p /\ y = towards /\ m = Pass)
-    BY <1>2, <1>4, <1>6, <1>8, CountSent DEF Linked, One
-  <2> HIDE DEF given
-  <2> QED
-    BY <1>4, <1>7, <1>8, <2>1, CountSent DEF Linked, One
-<1>10. /\ holder' \in [Process -> Process] /\ queue' \in [Process -> Seq(Process)] /\ asked' \in [Process -> BOOLEAN]
-       /\ holder'[p] = towards /\ queue'[p] = left /\ (asked'[p] <=> a \/ asks)
+      /\ \A x, y, k : Count(chan', x, y, k) = Count(c, x, y, k) + One(gives /\ x = p /\ y = to /\ k = Pass)
+                                                                + One(asks /\ x = p /\ y = to /\ k = Ask)
+  BY <1>3, <1>6, <1>7, <1>8, CountSent, IsNetwork(given, Edges) DEF Linked
+<1> HIDE DEF given
+<1>10. /\ holder'[p] = to /\ queue'[p] = left /\ (asked'[p] <=> a \/ asks)
        /\ \A x \in Process \ {p} : holder'[x] = holder[x] /\ queue'[x] = queue[x] /\ asked'[x] = asked[x]
-  BY <1>2, <1>5, <1>7
-<1>11. Types(H, Q, A, c) /\ OpenRequests(H, Q, A, c) /\ Pointers(H, c)
-  BY <1>1
-<1> USE <1>3, <1>4, <1>5, <1>6, <1>8, <1>10, Basics DEF One
-<1>12. Types(holder', queue', asked', chan')
-  BY <1>9, <1>11 DEF Types
-<1>13. OpenRequests(holder', queue', asked', chan')
-  BY <1>9, <1>11 DEF OpenRequests
-<1>14. Pointers(holder', chan')
-  BY <1>9, <1>11 DEF Pointers
-<1>15. mode' \in [Process -> Modes] /\ \A x \in Process : Attentive(x)'
-  BY DEF Amid, Inv, Attentive
-<1>16. Moves(p)
-  BY <1>9, Counts, Attentive(p) DEF Amid, Inv, Attentive, Moves, Stalls, Pushes, Pops
-<1>17. \A x \in Process \ {p} : Moves(x)
-  BY <1>9, Counts DEF Amid, Moves
+  BY <1>6
+<1> USE <1>1, <1>2, <1>3, <1>5, <1>7, <1>8, <1>9, <1>10
+<1>11. Types'
+  BY <1>6
+\* Each term of the two equations changes by what p has received and what it has sent.
+<1>12. \A x, y \in Process : x # y =>
+        /\ One(In(x, queue[y]))'
+             = One(In(x, queue[y])) + One(m = Ask /\ x = q /\ y = p) - One(gives /\ y = p /\ x = to)
+        /\ One(holder[x] = y)' = One(holder[x] = y) - One(m = Pass /\ x = p /\ y = q) + One(gives /\ x = p /\ y = to)
+        /\ One(asked[x] /\ holder[x] = y)'
+             = One(asked[x] /\ holder[x] = y) - One(m = Pass /\ x = p /\ y = q) + One(asks /\ x = p /\ y = to)
+        /\ Count(chan', x, y, Ask) - One(asks /\ x = p /\ y = to)
+             = Count(chan, x, y, Ask) - One(m = Ask /\ x = q /\ y = p)
+        /\ Count(chan', x, y, Pass) - One(gives /\ x = p /\ y = to)
+             = Count(chan, x, y, Pass) - One(m = Pass /\ y = p /\ x = q)
+  BY <1>4
+<1>13. OpenRequests /\ Pointers /\ \A x, y, k : Count(chan, x, y, k) \in Nat /\ Count(chan', x, y, k) \in Nat
+  BY CountType DEF Inv
+<1>14. OpenRequests'
+  BY ONLY <1>12, <1>13 DEF OpenRequests
+<1>15. Pointers'
+  BY ONLY <1>12, <1>13, Basics DEF Pointers
+<1>16. Moves(p) /\ \A x \in Process : Attentive(x)' /\ (x # p => Moves(x))
+  BY <1>4 DEF Inv, Moves, Stalls, Pushes, Pops
 <1> QED
-  BY <1>9, <1>12, <1>13, <1>14, <1>15, <1>16, <1>17 DEF Step, Inv, Sound
-
-\* What the steps need of the invariant.
-Facts(p) ==
-  /\ mode \in [Process -> Modes] /\ holder \in [Process -> Process] /\ asked \in [Process -> BOOLEAN]
-  /\ queue \in [Process -> Seq(Process)] /\ queue[p] \in Seq(Process) /\ Distinct(queue[p]) /\ Attentive(p)
-  /\ [holder EXCEPT ![p] = holder[p]] = holder /\ [asked EXCEPT ![p] = asked[p]] = asked
-  /\ [queue EXCEPT ![p] = queue[p]] = queue /\ (queue[p] # << >> => In(Head(queue[p]), queue[p]))
-
-LEMMA FactsHold == ASSUME Inv, NEW p \in Process PROVE Facts(p)
-<1>1. queue[p] # << >> => In(Head(queue[p]), queue[p])
-  BY DEF Inv, Sound, Types, In
-<1> QED
-  BY <1>1 DEF Inv, Sound, Types, Facts
-
-LEMMA Receiving ==
-  ASSUME Inv, NEW p \in Process, NEW q \in Process, NEW m, Gets(p, q, m)
-  PROVE  Step /\ Count(chan, q, p, m) = 1 /\ Count(chan', q, p, m) = 0
-<1> Facts(p) /\ \A x, y, k : Count(chan, x, y, k) \in Nat
-  BY FactsHold, Counts
-<1>1. PICK c : /\ c = Received(chan, q, p, m) /\ IsNetwork(c, Edges)
-               /\ \A x, y, k : Count(c, x, y, k) = Count(chan, x, y, k) - One(x = q /\ y = p /\ k = m)
-  BY CountReceived DEF Inv, Sound, Types, Gets
-<1>2. Linked(q, p) /\ Count(chan, q, p, m) > 0 /\ m \in {Ask, Pass}
-  BY CountType DEF Inv, Sound, Types, Gets, Linked
-<1>3. Types(holder, queue, asked, chan) /\ OpenRequests(holder, queue, asked, chan) /\ Pointers(holder, chan)
-  BY DEF Inv, Sound
-<1> USE Basics DEF Facts, One
-<1>4. Count(chan, q, p, m) = 1 /\ IF m = Ask THEN ~ In(q, queue[p]) ELSE asked[p] /\ holder[p] = q
-  BY <1>2, <1>3 DEF OpenRequests
-<1>5. CASE m = Ask
-  <2>1. PICK s \in Seq(Process) :
-          /\ s = Append(queue[p], q) /\ Distinct(s) /\ s # << >> /\ \A y : In(y, s) <=> In(y, queue[p]) \/ y = q
-          /\ IF queue[p] = << >> THEN Tail(s) = << >> ELSE Head(s) = Head(queue[p])
-    BY <1>4, <1>5, Joining
-  <2>2. Serve(p, holder[p], s, asked[p], c, mode[p] = "critical") /\ mode' = mode
-    BY <1>1, <1>5, <2>1 DEF Gets, ReceiveRequest, ReceivePrivilege, Queued
-  <2>3. Sound(holder, [queue EXCEPT ![p] = s], asked, c)
-    BY <1>1, <1>2, <1>3, <1>4, <1>5, <2>1 DEF Sound, Types, OpenRequests, Pointers
-  <2>4. Amid(p, holder[p], s, asked[p], c, mode[p] = "critical")
-    BY <1>1, <1>2, <1>5, <2>1, <2>2, <2>3 DEF Amid, Attentive, Gives
-  <2> QED
-    BY <1>1, <1>2, <1>4, <2>2, <2>4, Serving
-<1>6. CASE m = Pass
-  <2>1. Serve(p, p, queue[p], FALSE, c, FALSE) /\ mode' = mode
-    BY <1>1, <1>6 DEF Gets, ReceiveRequest, ReceivePrivilege
-  <2>2. Sound([holder EXCEPT ![p] = p], queue, [asked EXCEPT ![p] = FALSE], c)
-    BY <1>1, <1>2, <1>3, <1>4, <1>6 DEF Sound, Types, OpenRequests, Pointers
-  <2>3. Amid(p, p, queue[p], FALSE, c, FALSE)
-    BY <1>1, <1>4, <1>6, <2>1, <2>2 DEF Amid, Attentive
-  <2> QED
-    BY <1>1, <1>2, <1>4, <2>1, <2>3, Serving
-<1> QED
-  BY <1>2, <1>5, <1>6
+  BY <1>11, <1>14, <1>15, <1>16 DEF Step, Inv
 
 LEMMA EachStep == Inv /\ [Next]_vars => Step
-<1> SUFFICES ASSUME Inv, [Next]_vars PROVE Step
-  OBVIOUS
-<1> Sound(holder, queue, asked, chan) /\ \A x, y, m : Count(chan, x, y, m) \in Nat
-  BY Counts DEF Inv
-<1>1. ASSUME NEW p \in Process, Request(p) PROVE Step
-  <2> Facts(p)
-    BY FactsHold
-  <2> USE DEF Facts, Attentive
-  <2>1. PICK s \in Seq(Process) :
-          /\ s = Append(queue[p], p) /\ Distinct(s) /\ s # << >> /\ \A y : In(y, s) <=> In(y, queue[p]) \/ y = p
-          /\ IF queue[p] = << >> THEN Head(s) = p ELSE Head(s) = Head(queue[p])
-    BY <1>1, Joining DEF Request
-  <2>2. Sound(holder, [queue EXCEPT ![p] = s], asked, chan)
-    BY <2>1 DEF Sound, Types, OpenRequests, One
-  <2>3. Amid(p, holder[p], s, asked[p], chan, FALSE) /\ Serve(p, holder[p], s, asked[p], chan, FALSE)
-    BY <1>1, <2>1, <2>2 DEF Amid, Request, Queued, Gives, Modes
-  <2> QED
-    BY <2>3, Serving
-<1>2. ASSUME NEW p \in Process, Exit(p) PROVE Step
-  <2>1. Amid(p, holder[p], queue[p], asked[p], chan, FALSE)
-    BY <1>2, FactsHold DEF Amid, Exit, Facts, Attentive, Modes
-  <2> QED
-    BY <1>2, <2>1, Serving DEF Exit
-<1>3. ASSUME NEW p \in Process, Enter(p) PROVE Step
-  <2> Facts(p)
-    BY FactsHold
-  <2> USE <1>3 DEF Facts, Enter
+<1>1. ASSUME Inv, NEW p \in Process, Enter(p) PROVE Step
+  <2> USE <1>1 DEF Inv, Types, Attentive, Enter
   <2>1. PICK s \in Seq(Process) : /\ s = Tail(queue[p]) /\ Distinct(s) /\ queue[p] # << >> /\ s # queue[p]
                                   /\ \A y : In(y, s) <=> In(y, queue[p]) /\ y # p
-    BY Advancing, EmptyQueue DEF Attentive
-  <2>2. Sound(holder', queue', asked', chan')
-    BY <2>1 DEF Sound, Types, OpenRequests, One
-  <2>3. \A x \in Process : Attentive(x)'
-    BY <2>1 DEF Inv, Attentive
-  <2>4. \A x \in Process : Moves(x)
-    BY <2>1 DEF Moves, Stalls, Pops
+    BY queue[p] \in Seq(Process), Advancing, EmptyQueue
   <2> QED
-    BY <2>2, <2>3, <2>4 DEF Step, Inv, Modes
-<1>4. CASE UNCHANGED vars
-  BY <1>4 DEF vars, Step, Inv, Attentive, Moves
+    BY <2>1, CountType DEF Step, Modes, OpenRequests, Pointers, One, Moves, Stalls, Pops
+<1>2. Inv /\ UNCHANGED vars => Step
+  BY CountType DEF vars, Step, Inv, Types, OpenRequests, Pointers, Attentive, Moves
+<1>3. \A p \in Process : Inv /\ (Request(p) \/ Exit(p)) => Step
+  BY Handling, \A p : (Request(p) => Handles(p, p, Ask)) /\ (Exit(p) => Handles(p, p, Pass)) DEF Handles
 <1> QED
-  BY <1>1, <1>2, <1>3, <1>4, Receiving DEF Next, Gets
+  BY <1>1, <1>2, <1>3, Handling DEF Next, Gets, Handles
 
 LEMMA AlwaysInv == Spec => []Inv
-<1>1. ASSUME Init PROVE Inv
-  <2>1. IsNetwork(chan, Edges) /\ \A p, q, m : Count(chan, p, q, m) = 0
-    BY <1>1, CountAtFirst DEF Init
-  <2>2. FirstHolder \in [Process -> Process]
-    BY TreeAssumption
-  <2> QED
-    BY <1>1, <2>1, <2>2, Tree, Links, EmptyQueue
-    DEF Init, Inv, Modes, Sound, Types, OpenRequests, Pointers, Attentive, Adjacent, One
-<1>2. Inv /\ [Next]_vars => Inv'
-  BY EachStep DEF Step
+<1>1. Init => Inv
+  BY TreeAssumption, CountAtFirst, Tree, Links, EmptyQueue
+     DEF Init, Inv, Modes, Types, OpenRequests, Pointers, Attentive, Adjacent, One
 <1> QED
-  BY <1>1, <1>2, PTL DEF Spec
+  BY <1>1, EachStep, PTL DEF Spec, Step
 
 -----------------------------------------------------------------------------
 Stuck(p)      == <>[](queue[p] # << >>) /\ <>[][~ Pops(queue[p])]_(queue[p])
 Towards(p, q) == Stuck(p) /\ <>[](holder[p] = q)
 
+\* Every message arrives.
 LEMMA Arrives ==
   ASSUME NEW p \in Process, NEW q \in Process, NEW m \in {Ask, Pass}
   PROVE  FairSpec => []<>(Count(chan, q, p, m) = 0)
 <1> DEFINE Gone == Count(chan, q, p, m) = 0
 <1>1. Inv /\ ~ Gone => ENABLED (Inv /\ Gets(p, q, m))
-  <2>1. Inv /\ ~ Gone => m \in Arriving(chan, q, p) /\ m.type \in {"Request", "Privilege"}
-    BY Basics DEF Count
-  <2> QED
-    BY <2>1, ExpandENABLED DEF Gets, ReceiveRequest, ReceivePrivilege, Serve
+  BY Basics, ExpandENABLED DEF Count, Gets, ReceiveRequest, ReceivePrivilege, Serve
 <1>2. Inv /\ Gets(p, q, m) => <<Gets(p, q, m)>>_vars /\ Gone'
-  BY Receiving DEF vars
+  BY Handling, Handles(p, q, m) \/ ~ Gets(p, q, m), CountType, Basics DEF Handles, Gets, Inv, Types, Linked, vars
 <1>3. Inv /\ ~ Gone => ENABLED <<Gets(p, q, m)>>_vars
   BY <1>1, <1>2, ENABLEDaxioms
 <1>4. FairSpec => Spec /\ WF_vars(Gets(p, q, m))
@@ -314,9 +224,9 @@ LEMMA Blocks == ASSUME NEW p \in Process, NEW q PROVE Spec /\ <>[]In(q, queue[p]
         => <>[][~ Pops(s)]_s
   BY Delivers
 <1>2. Inv /\ In(q, s) => (s \in Seq(Process) /\ Holds(s, {q})) /\ s # << >>
-  BY DEF Inv, Sound, Types, In, Holds
+  BY DEF Inv, Types, In, Holds
 <1>3. Inv /\ [Next]_vars /\ In(q, s)' => [Pushes(s) \/ (Pops(s) /\ Head(s) \notin {q})]_s
-  BY EachStep, FactsHold, Advancing DEF Step, Moves, Facts, Pops
+  BY EachStep, Advancing, Inv => s \in Seq(Process) /\ Distinct(s) DEF Step, Moves, Inv, Types, Pops
 <1> QED
   BY <1>1, <1>2, <1>3, AlwaysInv, PTL DEF Spec, Stuck
 
@@ -325,36 +235,24 @@ LEMMA LacksThePrivilege == ASSUME NEW p \in Process PROVE FairSpec /\ Stuck(p) =
 <1> DEFINE Lacks  == holder[p] # p
            Inside == mode[p] = "critical"
            Busy   == queue[p] # << >>
-<1>1. Inv /\ [Next]_vars /\ Stalls(p) /\ Busy' /\ ~ Lacks => ~ Lacks' /\ (Inside' <=> Inside)
-  <2> HAVE Inv /\ [Next]_vars /\ Stalls(p) /\ Busy' /\ ~ Lacks
-  <2>1. Moves(p) /\ Attentive(p)' /\ Facts(p)
-    BY EachStep, FactsHold DEF Step, Inv
-  <2>2. Head(queue'[p]) = Head(queue[p])
-    BY <2>1 DEF Moves, Stalls, Pushes, Facts
-  <2> QED
-    BY <2>1, <2>2 DEF Moves, Stalls, Attentive, Facts
+<1>1. Inv /\ [Next]_vars /\ Stalls(p) => (Lacks' => Lacks) /\ (Inside' <=> Inside)
+  BY EachStep DEF Step, Moves
 <1>2. Inv => (Enter(p) => Inside') /\ (Exit(p) => ~ Inside')
-  BY DEF Inv, Enter, Exit
-<1>3. Inv /\ Inside => ENABLED <<Exit(p)>>_vars
-  BY ExpandENABLED DEF Inv, Exit, Serve, vars
-<1>4. Inv /\ Busy /\ ~ Lacks /\ ~ Inside => ENABLED <<Enter(p)>>_vars
-  <2>1. Inv /\ Busy /\ ~ Lacks /\ ~ Inside => mode[p] = "requesting" /\ Head(queue[p]) = p /\ DOMAIN mode = Process
-    BY FactsHold DEF Facts, Attentive
-  <2> QED
-    BY <2>1, ExpandENABLED DEF Enter, vars
-<1>5. FairSpec => Spec /\ WF_vars(Enter(p)) /\ WF_vars(Exit(p))
+  BY DEF Inv, Types, Enter, Exit
+<1>3. Inv /\ Busy /\ ~ Lacks => (Inside => ENABLED <<Exit(p)>>_vars) /\ (~ Inside => ENABLED <<Enter(p)>>_vars)
+  BY Inv /\ Busy => In(Head(queue[p]), queue[p]), ExpandENABLED DEF Inv, Types, In, Attentive, Enter, Exit, Serve, vars
+<1>4. FairSpec => Spec /\ WF_vars(Enter(p)) /\ WF_vars(Exit(p))
   BY DEF FairSpec, Fairness
-<1>6. FairSpec /\ Stuck(p) => <>[]Lacks \/ <>[](Busy /\ ~ Lacks /\ Inside) \/ <>[](Busy /\ ~ Lacks /\ ~ Inside)
-  BY <1>1, AlwaysInv, PTL DEF FairSpec, Spec, Stuck, Stalls
 <1> QED
-  BY <1>2, <1>3, <1>4, <1>5, <1>6, AlwaysInv, PTL
+  BY <1>1, <1>2, <1>3, <1>4, AlwaysInv, PTL DEF Spec, Stuck, Stalls
 
+\* So it points to one neighbour for ever.
 LEMMA Settles ==
   ASSUME NEW p \in Process
   PROVE  FairSpec /\ Stuck(p) => \E q \in Process : Linked(p, q) /\ Towards(p, q)
 <1>1. ASSUME NEW q \in Process PROVE FairSpec /\ Stuck(p) => (Linked(p, q) /\ Towards(p, q)) \/ <>[](holder[p] # q)
   <2>1. Inv /\ [Next]_vars /\ Stalls(p) /\ holder[p] = q /\ (holder[p] # p)' => (holder[p] = q)' /\ Linked(p, q)
-    BY EachStep DEF Step, Moves, Inv, Sound, Types
+    BY EachStep DEF Step, Moves, Inv, Types
   <2>2. FairSpec /\ Stuck(p) => <>[](holder[p] # p)
     BY LacksThePrivilege
   <2> QED
@@ -363,7 +261,7 @@ LEMMA Settles ==
   BY IsFiniteSet(Process), TreeAssumption, EventuallyAll
 <1>3. FairSpec => ~ <>[](\A q \in Process : holder[p] # q)
   <2>1. Inv => ~ \A q \in Process : holder[p] # q
-    BY DEF Inv, Sound, Types
+    BY DEF Inv, Types
   <2> QED
     BY <2>1, AlwaysInv, PTL DEF FairSpec
 <1> QED
@@ -378,28 +276,27 @@ LEMMA Unanswered ==
 <1>1. (FairSpec => []<>NoAsk) /\ (FairSpec => []<>NoPass)
   BY Arrives
 <1>2. Inv /\ [Next]_vars /\ Stalls(p) /\ (holder[p] = q)' => (NoAsk => NoAsk') /\ (NoPass' => NoPass)
-  BY EachStep, Basics, CountType DEF Step, Moves, Inv, Sound, Types
+  BY EachStep, Basics, CountType DEF Step, Moves, Inv, Types
 <1>3. Inv /\ queue[p] # << >> /\ holder[p] = q /\ NoAsk /\ NoPass => In(p, queue[q])
-  BY Basics DEF Inv, Sound, OpenRequests, Attentive, One
+  BY Basics DEF Inv, OpenRequests, Attentive, One
 <1> QED
   BY <1>1, <1>2, <1>3, AlwaysInv, PTL DEF FairSpec, Spec, Stuck, Stalls, Towards
 
+\* So that neighbour is stuck too. It does not point back, or the privilege would stay between the two.
 LEMMA WalksOn ==
   ASSUME NEW p \in Process, NEW q \in Process, Linked(p, q)
   PROVE  FairSpec /\ Towards(p, q) => \E r \in Process : r # p /\ Linked(q, r) /\ Towards(q, r)
 <1>1. /\ FairSpec /\ Towards(p, q) => <>[](Count(chan, q, p, Pass) = 0) /\ <>[]In(p, queue[q])
       /\ FairSpec /\ Towards(q, p) => <>[](Count(chan, p, q, Pass) = 0)
   BY Unanswered, Basics
-<1>2. FairSpec /\ Towards(p, q) => ~ Towards(q, p)
-  <2>1. ~ (Inv /\ holder[p] = q /\ holder[q] = p /\ Count(chan, q, p, Pass) = 0 /\ Count(chan, p, q, Pass) = 0)
-    BY DEF Inv, Sound, Pointers, One
-  <2> QED
-    BY <1>1, <2>1, AlwaysInv, PTL DEF FairSpec, Towards
-<1>3. FairSpec /\ Towards(p, q) => Stuck(q)
-  BY <1>1, Blocks DEF FairSpec
+<1>2. ~ (Inv /\ holder[p] = q /\ holder[q] = p /\ Count(chan, q, p, Pass) = 0 /\ Count(chan, p, q, Pass) = 0)
+  BY DEF Inv, Pointers, One
+<1>3. FairSpec /\ Towards(p, q) => ~ Towards(q, p)
+  BY <1>1, <1>2, AlwaysInv, PTL DEF FairSpec, Towards
 <1> QED
-  BY <1>2, <1>3, Settles
+  BY <1>1, <1>3, Blocks, Settles DEF FairSpec
 
+\* The rank of a stuck process is that of its pointer, left[p, q]. It falls from each stuck process to the next.
 LEMMA NobodyIsStuckForEver == \A p \in Process : FairSpec => ~ Stuck(p)
 <1>1. PICK left : MeasuresWalks(left, Process, FirstHolder)
   BY Tree
