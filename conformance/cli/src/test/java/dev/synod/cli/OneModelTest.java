@@ -41,6 +41,7 @@ class OneModelTest {
     static final ArchRule NO_NEW_WAY_AROUND_THE_CHECKS = noClasses().that().haveNameNotMatching(".*[.](ModelLoader|SpecLoader|MappedSpec"
                     + "|ExpressionValue|step[.]Expressions"
                     + "|ResolvedFacts|checker[.]\\w+|steps[.]Comparison|prove[.].*|SpecMistakes|CheckOpinion"
+                    + "|audit[.](LeadsTo|Neighbour|NeighbourSearch)"
                     + "|MappedMutant|MutantLoader|SpecifyLab|ObservedSpec)([$].*)?")
             .should().accessTargetWhere(member(ModelLoader.class, "load", "of", "ofPlain"));
 

@@ -5,6 +5,7 @@ import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.value.EvalException;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.analysis.Exercise;
@@ -24,9 +25,11 @@ final class FairnessProbes {
     /** One for each action, if the model has a liveness property. */
     final List<Point> points = new ArrayList<>();
     private final List<FairAction> actions = new ArrayList<>();
+    private final Model model;
     private final Engine engine;
 
     FairnessProbes(Model model, Configuration configuration, Probe root) {
+        this.model = model;
         engine = model.engine();
         for (Item next : model.behaviour().next()) {
             for (Keyword keyword : List.of(Keyword.SPECIFICATION, Keyword.PROPERTY)) {
@@ -53,7 +56,8 @@ final class FairnessProbes {
     private Stream<Exercise.Gap> gap(FairAction fair, State from) {
         List<State> found = new ArrayList<>();
         try {
-            new Evaluator(engine).nextStates(List.of(new Item(outside(fair), engine.top())), from, engine.unknown(),
+            List<Item> steps = List.of(new Item(outside(fair), engine.top()));
+            new ModelEvaluator(model, new Evaluator(engine)).successors(steps, from,
                     to -> to.isComplete() && found.add(to));
             return found.stream().map(to -> fair.refuted(engine, List.of(), from, to));
         } catch (EvalException e) {
