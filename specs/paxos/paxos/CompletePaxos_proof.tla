@@ -112,7 +112,30 @@ LEMMA Falls ==
   <2> QED
     BY <1>4, <2>1 DEF ReceiveNack
 <1>5. ASSUME NEW p \in Node, NEW m \in transit, ReceivePrepare(p, m) \/ ReceiveAccept(p, m) PROVE Lower(p)
-  BY <1>5 DEF ReceivePrepare, ReceiveAccept, Same
+  <2>1. CASE ReceivePrepare(p, m)
+    BY <2>1 DEF ReceivePrepare, Same
+  <2>2. CASE ReceiveAccept(p, m) /\ vBal[p] = m.n
+    <3>1. UNCHANGED <<acceptor, proposer, learner>>
+      BY <2>2 DEF ReceiveAccept
+    <3> QED
+      BY <3>1 DEF Same
+  \* A higher vote lowers the count by two or more. That it is not yet tallied raises the count by one.
+  <2>3. CASE ReceiveAccept(p, m) /\ vBal[p] # m.n
+    <3>1. /\ p \in Acceptor /\ vBal'[p] > vBal[p] /\ maxBal'[p] >= maxBal[p] /\ UNCHANGED <<proposer, learner>>
+          /\ vBal' \in [Node -> Int] /\ maxBal' \in [Node -> Int]
+          /\ \A a \in Acceptor \ {p} : vBal'[a] = vBal[a] /\ maxBal'[a] = maxBal[a] /\ vVal'[a] = vVal[a]
+      BY <2>3 DEF ReceiveAccept
+    <3>2. \A q \in Node : Less(q, p)
+      BY <3>1
+    <3>3. \A q \in Node, a \in Acceptor \ {p} : Left(k, top, q, a)' = Left(k, top, q, a)
+      BY <3>1
+    <3>4. \A q \in Node, a \in Acceptor : Left(k, top, q, a) \in Int
+      OBVIOUS
+    <3> HIDE DEF Left
+    <3> QED
+      BY <3>1, <3>2, <3>3, <3>4
+  <2> QED
+    BY <1>5, <2>1, <2>2, <2>3
 <1>6. ASSUME NEW p \in Node, NEW m \in transit, ReceivePromise(p, m) PROVE Lower(p)
   <2>1. \A q \in Node, a \in Acceptor : Heard(q, a)' <=> (Heard(q, a) \/ (q = p /\ a = m.report.acc))
     BY <1>6 DEF ReceivePromise
