@@ -42,8 +42,8 @@ public final class ModuleProver {
     public ModuleResult prove(Path module, List<Path> library, ProofSession session, Consumer<CheckedLeaf> leaves,
             Consumer<Judgement> obligations) {
         List<InductionResult> inductions = new ArrayList<>();
-        Optional<CheckedProof> theorems = ProofCheckerAccess.granted()
-                .prove(checker, module, library, prover, session, leaves, obligations, inductions::add);
+        Optional<CheckedProof> theorems =
+                checker.prove(module, library, prover, session, leaves, obligations, inductions::add);
         return new ModuleResult(module, theorems, List.copyOf(inductions), session);
     }
 }

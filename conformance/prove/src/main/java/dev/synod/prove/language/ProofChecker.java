@@ -3,7 +3,6 @@ package dev.synod.prove.language;
 import dev.synod.prove.Obligations;
 import dev.synod.prove.Prover;
 import dev.synod.prove.backends.Backends;
-import dev.synod.prove.entry.ProofCheckerAccess;
 import dev.synod.prove.obligations.ConstantLemmas;
 import dev.synod.prove.reports.LiveProof;
 import dev.synod.prove.reports.ProofSession;
@@ -27,10 +26,6 @@ import org.apiguardian.api.API;
  * is then proved as by a {@link dev.synod.prove.Prover}, from what it cites, and counts as one leaf.
  */
 public final class ProofChecker {
-    static {
-        ProofCheckerAccess.grant(ProofChecker::prove);
-    }
-
     private final ModuleProofs.Settings settings;
 
     ProofChecker(ModuleProofs.Settings settings) {
@@ -112,7 +107,7 @@ public final class ProofChecker {
      * @param inductions  receives the result of each induction
      * @return the result of each theorem; empty if one induction decides the whole module
      */
-    private Optional<CheckedProof> prove(Path module, List<Path> library, Optional<Prover> automatic, ProofSession session,
+    public Optional<CheckedProof> prove(Path module, List<Path> library, Optional<Prover> automatic, ProofSession session,
             Consumer<CheckedLeaf> leaves, Consumer<Judgement> obligations, Consumer<InductionResult> inductions) {
         Prover prover = automatic.orElseGet(settings::prover);
         ProofReader.Read read = ProofReader.read(module, library);
