@@ -14,7 +14,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,8 +31,7 @@ class LargeRunsTest {
     }
 
     private static String verdict(String trace) {
-        // Gallager-Humblet-Spira's assumption compares 16 million pairs of edges, which a busy machine does slowly.
-        try (Replayer replayer = Replayer.of(SPECS).withTimeLimit(Duration.ofMinutes(10));
+        try (Replayer replayer = Replayer.of(SPECS);
                 TraceReader reader = TraceReader.of(new ByteArrayInputStream(trace.getBytes(StandardCharsets.UTF_8)), "run")) {
             return replayer.replay(reader).verdict().word();
         }
