@@ -64,9 +64,10 @@ final class ApiTypes {
                 .flatMap(type -> type.internalMembers.stream()).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Returns the public types in compatible packages, and their public and protected members, without Maven's generated help. */
+    /** Returns the public types in compatible packages with their visible members, without internal types and Maven's generated help. */
     Set<String> api() {
         return types.values().stream().filter(type -> type.isPublic && !isInternal(parent(type.name)) && !type.name.endsWith(".HelpMojo"))
+                .filter(type -> !type.status.equals("INTERNAL"))
                 .flatMap(type -> Stream.concat(Stream.of(type.name), type.members.stream())).collect(Collectors.toCollection(TreeSet::new));
     }
 

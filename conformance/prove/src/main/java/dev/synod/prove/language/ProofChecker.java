@@ -100,14 +100,14 @@ public final class ProofChecker {
     }
 
     /**
-     * Proves all theorems of a module for one of Synod's front ends.
+     * Proves all theorems of a module. {@code ModuleProver} looks this method up by its name.
      *
      * @param automatic   proves the automatic theorems; if empty, a prover with this checker's limits does
      * @param obligations receives the obligations instead of the leaves, if one induction decides the whole module
      * @param inductions  receives the result of each induction
      * @return the result of each theorem; empty if one induction decides the whole module
      */
-    public Optional<CheckedProof> prove(Path module, List<Path> library, Optional<Prover> automatic, ProofSession session,
+    Optional<CheckedProof> prove(Path module, List<Path> library, Optional<Prover> automatic, ProofSession session,
             Consumer<CheckedLeaf> leaves, Consumer<Judgement> obligations, Consumer<InductionResult> inductions) {
         Prover prover = automatic.orElseGet(settings::prover);
         ProofReader.Read read = ProofReader.read(module, library);
