@@ -4,21 +4,32 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the bundled proofs that a change can break: all if the prover changed, or else those that import a changed module. */
+/** Finds the bundled proofs that a change can break: all if the prover changed, or else those whose modules or models did. */
 final class ChangedProofs {
-    /** The prover, the reader of modules with its libraries, and the version of Z3. */
-    private static final Pattern PROVER = Pattern.compile("conformance/(prove|spec)/(src/main/.*|pom\\.xml)|pom\\.xml");
+    /** The prover, the reader of modules with its libraries, the evaluators that sample for it, and the version of Z3. */
+    private static final Pattern PROVER =
+            Pattern.compile("conformance/(prove|spec|engine|evaluate)/(src/main/.*|pom\\.xml)|pom\\.xml");
+    /** The prover takes sample instances from the models beside a proof. */
+    private static final Pattern MODEL = Pattern.compile("specs/.*(\\.cfg|/MC\\w*\\.tla)");
+    private static final Pattern INNERMOST_COMMENT = Pattern.compile("(?s)\\(\\*(?:(?!\\(\\*|\\*\\)).)*+\\*\\)");
     private static final Pattern IMPORTS = Pattern.compile("\\b(?:EXTENDS|INSTANCE)\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
 
     private ChangedProofs() {
     }
 
+    static List<String> all(Checkout checkout) {
+        return checkout.files("specs/**/*_proof.tla");
+    }
+
     static List<String> of(Checkout checkout, Set<String> changedFiles) {
-        List<String> proofs = checkout.files("specs/**/*_proof.tla");
         if (changedFiles.stream().anyMatch(PROVER.asMatchPredicate())) {
-            return proofs;
+            return all(checkout);
         }
-        return importing(checkout, changedFiles).stream().filter(proofs::contains).toList();
+        List<String> affected = importing(checkout, changedFiles);
+        List<String> withChangedModels = Stream.concat(changedFiles.stream(), affected.stream())
+                .filter(MODEL.asMatchPredicate()).map(ChangedProofs::directory).toList();
+        return all(checkout).stream()
+                .filter(proof -> affected.contains(proof) || withChangedModels.contains(directory(proof))).toList();
     }
 
     /** Returns the bundled modules that have changed, or import one that has. */
@@ -36,7 +47,18 @@ final class ChangedProofs {
     }
 
     private static Stream<String> imports(String text) {
-        return IMPORTS.matcher(text).results().flatMap(names -> Stream.of(names.group(1).split("\\s*,\\s*")));
+        // A comment may interrupt a list of modules. The whole text is read too, since a string may look like a comment.
+        return Stream.of(text, withoutComments(text)).flatMap(each -> IMPORTS.matcher(each).results())
+                .flatMap(names -> Stream.of(names.group(1).split("\\s*,\\s*")));
+    }
+
+    private static String withoutComments(String text) {
+        String shorter = INNERMOST_COMMENT.matcher(text).replaceAll(" ");
+        return shorter.equals(text) ? text.replaceAll("\\\\\\*.*", "") : withoutComments(shorter);
+    }
+
+    private static String directory(String file) {
+        return file.substring(0, file.lastIndexOf('/'));
     }
 
     private static String name(String file) {

@@ -14,7 +14,7 @@ final class Round {
     /** A generated test takes consecutive seeds, so the first seeds of two rounds lie far apart. */
     private static final int SEEDS_PER_ROUND = 100_000;
     private static final int MOST_COMMITS = 60;
-    /** The CPU minutes that the core and one shard may take, so that a round ends within 45 minutes on two cores. */
+    /** The CPU minutes that the core and one shard of the sweep may take. Proofs and the other steps come on top. */
     private static final int BUDGET = 47;
 
     private final Checkout checkout;
@@ -22,15 +22,17 @@ final class Round {
     private final Shards shards;
     private final List<String> groups = new ArrayList<>();
     private final Set<String> changedFiles;
+    private final boolean everything;
 
     Round(Checkout checkout, List<String> arguments) {
         this.checkout = checkout;
         inventory = new Inventory(checkout);
         shards = new Shards(checkout.rows(Shards.FILE), inventory);
+        everything = arguments.equals(List.of("all"));
         if (arguments.isEmpty()) {
             groups.add(Shards.CORE);
             groups.add(Shards.NUMBERS.get((checkout.round() - 1) % Shards.NUMBERS.size()));
-        } else if (arguments.equals(List.of("all"))) {
+        } else if (everything) {
             groups.add(Shards.CORE);
             groups.addAll(Shards.NUMBERS);
         } else if (Shards.NUMBERS.containsAll(arguments)) {
@@ -66,7 +68,7 @@ final class Round {
     }
 
     List<String> changedProofs() {
-        return ChangedProofs.of(checkout, changedFiles);
+        return everything ? ChangedProofs.all(checkout) : ChangedProofs.of(checkout, changedFiles);
     }
 
     List<DeepList.Turn> deepTurns() {
@@ -110,12 +112,12 @@ final class Round {
             List<String> names = names(selected, kind).stream().map(name -> name.substring(name.lastIndexOf('.') + 1)).toList();
             System.out.printf("ci: %s (%d): %s%n", kind.word(), names.size(), String.join(" ", names));
         }
-        System.out.println("ci: proofs that the changes can break: " + changedProofs().size());
+        System.out.println("ci: proofs: " + changedProofs().size());
 
         int common = shards.seconds(Shards.CORE) + shards.seconds(Shards.EACH);
         List<Long> ofShards = Shards.NUMBERS.stream().map(number -> Math.round(shards.seconds(number) / 60.0)).toList();
         List<Check> onlyChanged = selected.stream().filter(check -> !isDue(check)).toList();
-        System.out.printf("ci: recorded CPU minutes: %.0f in every round and one of the shards %s, against a budget of %d; "
+        System.out.printf("ci: recorded CPU minutes of the sweep: %.0f in every round and one of the shards %s, against a budget of %d; "
                 + "%.0f more for %d changed checks%n", common / 60.0, ofShards, BUDGET, shards.seconds(onlyChanged) / 60.0,
                 onlyChanged.size());
 

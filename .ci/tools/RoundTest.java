@@ -158,6 +158,34 @@ final class RoundTest {
     }
 
     @Test
+    void theEngineAndARunOfEverythingSelectAllProofs() throws IOException {
+        assertEquals(2, round("all").changedProofs().size());
+        write("conformance/engine/src/main/java/SetValue.java", "");
+        assertEquals(2, round().changedProofs().size());
+    }
+
+    @Test
+    void aChangedModelSelectsTheProofsBesideIt() throws IOException {
+        write("specs/g/other/D_proof.tla", "");
+        write("specs/g/other/MCD.tla", "EXTENDS Sizes");
+        commit();
+        raiseTo(2);
+        write("specs/lib/Sizes.tla", "");
+        assertEquals(List.of("specs/g/other/D_proof.tla"), round().changedProofs());
+        write("specs/f/two-words/A.cfg", "");
+        assertEquals(3, round().changedProofs().size());
+    }
+
+    @Test
+    void aCommentHidesNoImport() throws IOException {
+        write("specs/g/other/D_proof.tla", "EXTENDS D, \\* why\n (* a (* nested *)\n one *) Lemmas");
+        commit();
+        raiseTo(2);
+        write("specs/lib/Lemmas.tla", "");
+        assertEquals(List.of("specs/g/other/D_proof.tla"), round().changedProofs());
+    }
+
+    @Test
     void aTableThatWouldLoseACheckIsRefused() throws IOException {
         write(TESTS + "Sampling.java", SWEEP + "AlgorithmSample.names()");
         write(TESTS + "New.java", SWEEP);
