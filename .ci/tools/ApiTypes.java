@@ -66,8 +66,9 @@ final class ApiTypes {
 
     /** Returns the public types in compatible packages with their visible members, without internal types and Maven's generated help. */
     Set<String> api() {
+        Set<String> marked = marked();
         return types.values().stream().filter(type -> type.isPublic && !isInternal(parent(type.name)) && !type.name.endsWith(".HelpMojo"))
-                .filter(type -> !type.status.equals("INTERNAL"))
+                .filter(type -> marked.stream().noneMatch(outer -> (type.name + "$").startsWith(outer + "$")))
                 .flatMap(type -> Stream.concat(Stream.of(type.name), type.members.stream())).collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -141,8 +141,8 @@ final class ReleasedApi {
                 """ + INTERNAL + "public static class Hidden { public record Inner(int a) { } }");
         Build after = seeded(work, "after", """
                 public record Grown(int a, int b) { public Grown(int a) { this(a, 0); } }
-                """ + INTERNAL + "public static class Added { }");
-        String found = breaks(before, after) + " " + added(before, after, ApiTypes::marked);
+                """ + INTERNAL + "public static class Added { public record Inner(int a) { } }");
+        String found = added(before, after, ApiTypes::api) + " " + breaks(before, after) + " " + added(before, after, ApiTypes::marked);
         if (!found.matches("(?s).*REMOVED METHOD.*removed.*Grown had the components.*\\[dev.synod.Seeded\\$Added]")
                 || found.contains("Inner")) {
             System.err.println("compatibility: the seeded breaks were not reported as expected: " + found);
