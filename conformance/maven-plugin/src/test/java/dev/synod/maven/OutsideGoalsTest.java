@@ -82,6 +82,16 @@ class OutsideGoalsTest {
     }
 
     @Test
+    void aReleasedPomThatAllowsDeadlockStillPasses(@TempDir Path copy) throws Exception {
+        for (String name : List.of("pom.xml", "Once.tla", "Once.cfg")) {
+            Files.copy(Path.of("src/test/resources/released/12ee2d62", name), copy.resolve(name));
+        }
+        Build released = build(copy, "verify");
+        assertThat(released.status()).as(released.output()).isZero();
+        assertThat(released.output()).contains("1 model: 1 ok");
+    }
+
+    @Test
     void checkByHandFindsTheSpecificationsFromBelow() throws Exception {
         // There is no pom here from which Maven could know what "synod" is.
         Build build = build(project.resolve("specs"), "dev.synod:synod-maven-plugin:0.1.0-SNAPSHOT:check",
