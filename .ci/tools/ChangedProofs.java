@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 
 /** Finds the bundled proofs that a change can break: all if the prover changed, or else those whose modules or models did. */
 final class ChangedProofs {
-    /** The prover, the reader of modules with its libraries, the evaluators that sample for it, and the version of Z3. */
+    /** The prover, the readers of modules with their libraries, the evaluators that sample for it, and the version of Z3. */
     private static final Pattern PROVER =
-            Pattern.compile("conformance/(prove|spec|engine|evaluate)/(src/main/.*|pom\\.xml)|pom\\.xml");
+            Pattern.compile("conformance/(prove|spec|tlc|engine|evaluate)/(src/main/.*|pom\\.xml)|pom\\.xml");
     /** The prover takes sample instances from the models beside a proof. */
     private static final Pattern MODEL = Pattern.compile("specs/.*(\\.cfg|/MC\\w*\\.tla)");
     private static final Pattern INNERMOST_COMMENT = Pattern.compile("(?s)\\(\\*(?:(?!\\(\\*|\\*\\)).)*+\\*\\)");
