@@ -68,7 +68,7 @@ final class ApiTypes {
     Set<String> api() {
         Set<String> marked = marked();
         return types.values().stream().filter(type -> type.isPublic && !isInternal(parent(type.name)) && !type.name.endsWith(".HelpMojo"))
-                .filter(type -> marked.stream().noneMatch(outer -> (type.name + "$").startsWith(outer + "$")))
+                .filter(type -> !isWithin(type.name, marked))
                 .flatMap(type -> Stream.concat(Stream.of(type.name), type.members.stream())).collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -80,6 +80,11 @@ final class ApiTypes {
 
     List<String> components(String record) {
         return types.get(record).components;
+    }
+
+    /** Returns whether a type is one of some types, or nested in one. */
+    static boolean isWithin(String name, Set<String> outerTypes) {
+        return outerTypes.stream().anyMatch(outer -> (name + "$").startsWith(outer + "$"));
     }
 
     private boolean isInternal(String name) {

@@ -99,7 +99,7 @@ final class ReleasedApi {
         Set<String> marked = hasInternalTypes ? released.types().marked() : Set.of();
         Set<String> excluded = new TreeSet<>(released.types().internalPackages());
         released.types().names().stream()
-                .filter(name -> name.matches(UNNAMEABLE) || marked.stream().anyMatch(type -> (name + "$").startsWith(type + "$")))
+                .filter(name -> name.matches(UNNAMEABLE) || ApiTypes.isWithin(name, marked))
                 .forEach(excluded::add);
         List<String> breaks = new ArrayList<>(japicmp(released.jar(), present.jar(), excluded));
         released.types().records().forEach((name, had) -> {
