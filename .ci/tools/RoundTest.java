@@ -158,10 +158,11 @@ final class RoundTest {
     }
 
     @Test
-    void theEngineAndARunOfEverythingSelectAllProofs() throws IOException {
+    void theProversModulesAndARunOfEverythingSelectAllProofs() throws IOException {
         assertEquals(2, round("all").changedProofs().size());
-        write("conformance/engine/src/main/java/SetValue.java", "");
-        assertEquals(2, round().changedProofs().size());
+        for (String module : List.of("spec", "tlc", "engine", "evaluate")) {
+            assertEquals(2, ChangedProofs.of(small, Set.of("conformance/" + module + "/src/main/java/A.java")).size(), module);
+        }
     }
 
     @Test
