@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.FieldSource;
  * Compares the engine's verdicts on generated temporal properties with an enumeration of lassos, and with TLC. The properties
  * {@code synod.seed} and {@code synod.seeds} select the specifications.
  */
+@Tag("core")
 class GeneratedLivenessTest {
     private static final long SEED = Long.getLong("synod.seed", 1);
     private static final String LIVENESS = "../engine/src/main/java/dev/synod/engine/liveness/";

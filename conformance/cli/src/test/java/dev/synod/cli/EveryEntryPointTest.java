@@ -59,6 +59,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
  * Runs every kind of faulty module and configuration through every command and annotation. A cell must name just that finding, and fail
  * if and only if it is an error, unless its column says why not. {@code EveryGoalTest} has the columns of the goals.
  */
+@Tag("core")
 class EveryEntryPointTest {
     /** A constant, because annotations name it. */
     private static final String SPECS = "target/entry-points";

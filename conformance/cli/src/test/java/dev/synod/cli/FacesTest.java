@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** Holds the page on the options of all faces to the command line. */
+@Tag("core")
 class FacesTest {
 
     private static final Path PAGE = Path.of("..", "docs", "replay.md");

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Files are written through {@code OutputFile} alone. */
+@Tag("core")
 class FileWritingTest {
 
     private static final Pattern WRITES = Pattern.compile(String.join("|",

@@ -18,6 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Reads the help of every command. {@link HelpExamplesTest} runs the examples. */
+@Tag("core")
 class HelpTest {
     /** The commands that only group others. */
     static final Set<String> GROUPS = Set.of("synod", "synod course", "synod bench");

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the examples about the lock with which the how-to pages open, and compares the output that they quote. */
+@Tag("core")
 class HowToPagesTest {
 
     @TempDir

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * No packages import each other in a circle, also where an import serves Javadoc alone. {@link FloorsTest} asks the same of the compiled
  * classes, which do not have such imports; whoever draws the graph from the sources sees them.
  */
+@Tag("core")
 class ImportsTest {
     private static final Pattern PACKAGE = Pattern.compile("(?m)^package ([\\w.]+);");
     private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?(dev\\.synod(?:\\.[a-z]\\w*)+)\\.[A-Z]");

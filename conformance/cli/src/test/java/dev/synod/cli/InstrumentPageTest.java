@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The programs that the page on instrumenting one's own lists, taken from the page as it stands there, and run by its commands. */
+@Tag("core")
 class InstrumentPageTest {
 
     private static final Path PAGE = Path.of("../docs/your-own-paxos.md");

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the tutorials on logs: runs the command, makes the edit that the page asks for, and runs it again. */
 @Tag("sweep")
+@Tag("core")
 class LogPagesTest {
     @ParameterizedTest
     @ValueSource(strings = {"existing-logs.md", "case-studies.md"})

@@ -37,6 +37,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** One wrong field among 40 records is explained in the same words by every entry point. */
 @Tag("sweep")
+@Tag("core")
 class OneExplanationTest {
     /** A constant, because annotations name it. */
     private static final String DIR = "target/one-explanation";

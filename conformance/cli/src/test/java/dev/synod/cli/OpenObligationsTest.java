@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code synod prove} says about all that it has not proved. */
 @NullMarked
+@Tag("core")
 class OpenObligationsTest {
     @Test
     void aLongListIsCutForEachReasonAndSaysSo() {

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a user's tests with other versions of Jackson and JUnit, on the module path, and under Gradle. */
 @Tag("sweep")
+@Tag("core")
 class OtherBuildsTest {
     /** Maven copies the other versions here. */
     private static final Path VERSIONS = Path.of("target/other-versions");

@@ -18,6 +18,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses every {@code synod} command that the README and the manual quote. Nothing is executed. */
+@Tag("core")
 class QuotedCommandsTest {
 
     private static final Path ROOT = Path.of("../..");

@@ -23,6 +23,7 @@ import picocli.CommandLine;
 /** Checks that the classes, members, packages and options that the documentation names exist. */
 @NullMarked
 @Tag("sweep")
+@Tag("core")
 class QuotedNamesTest {
 
     private static final Path ROOT = Path.of("../..");

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that the manual leaves out no algorithm. {@code ClaimsTest} checks what it says about each. */
 @Tag("sweep")
+@Tag("core")
 class ReadmeTest {
 
     private static final Path ROOT = Path.of("../..");

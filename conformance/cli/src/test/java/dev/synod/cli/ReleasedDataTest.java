@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files in the stored formats of the releases still open. {@link ReleasedTracesTest} has the traces. */
+@Tag("core")
 class ReleasedDataTest {
     private static final Path TWO_PHASE = Release.PROJECT.resolve("conformance/replay/src/test/resources/specs/TwoPhase.tla");
 

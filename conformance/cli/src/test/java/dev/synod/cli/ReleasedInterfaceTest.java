@@ -27,6 +27,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** The commands, options, JSON keys and finding ids of the releases stay. */
+@Tag("core")
 class ReleasedInterfaceTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern WRITTEN_KEY = Pattern.compile("\\.(?:put|putArray|putObject|putNull|putPOJO|set)\\(\\s*(\"\\w+\")");

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Programs written against the releases work: unchanged where forwarders allow it, and otherwise after the upgrade recipe. */
+@Tag("core")
 class ReleasedProgramsTest {
     private static final Path RECIPE = Release.PROJECT.resolve("impl/runtime/src/main/resources/META-INF/rewrite/synod.yml");
     private static final Pattern RULE = Pattern.compile("find: '(.*)'\\R +replace: '(.*)'");

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Every trace that a release recorded keeps its verdict under the present specifications. If this fails after a change to a module,
  * keep its former version in {@code earlier/} beside it. With {@code -Dsynod.everyTrace=true} no trace is left to the audit.
  */
+@Tag("core")
 class ReleasedTracesTest {
     private static final Path SPECS = Release.PROJECT.resolve("specs");
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * release decided keeps its exit status, unless {@code corrections.txt} lists the change. A failure keeps its inputs.
  */
 @NullMarked
+@Tag("core")
 class ReleasedVerdictsTest {
     private static final long SEED = Long.getLong("synod.seed", 1);
     private static final Release LAST = Release.values()[Release.values().length - 1];

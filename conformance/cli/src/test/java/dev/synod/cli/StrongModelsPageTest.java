@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the tutorial: writes its files, applies its edits, and looks for its excerpts in the output of its commands. */
 @Tag("sweep")
+@Tag("core")
 class StrongModelsPageTest {
 
     private static final Pattern BLOCK = Pattern.compile("(?ms)(?:^`[^`\\s]+`\\n\\n)?^```(\\w*)\\n(.*?)^```$");

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** The records that have a model's findings as text are used only behind the released signatures that name them. */
 @Tag("sweep")
+@Tag("core")
 class TypedModelResultsTest {
     private static final Set<String> RECORDS = Set.of(ModelReport.class.getName(), CheckReport.class.getName());
     private static final List<String> MODULES = List.of("tlc", "checker", "replay", "explore", "audit", "junit", "report", "course",

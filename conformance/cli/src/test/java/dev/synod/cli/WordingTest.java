@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keeps unusual phrases, second words for one thing, and the aliases of options out of the text that users see. */
+@Tag("core")
 class WordingTest {
     private static final String STRING = "\"(?:[^\"\\\\\\n]++|\\\\.)*+\"";
     private static final Pattern TOKEN = Pattern.compile("//[^\\n]*+|/\\*.*?\\*/|'(?:[^'\\\\]|\\\\.)++'|(\"\"\".*?\"\"\"|"

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * False theorems that confuse instances, scopes or levels. A table entry is a title and the units of a module. Where it contains
  * {@code «false|true»}, the second choice makes a true theorem, which must be proved.
  */
+@Tag("core")
 class FalseTheoremsTest {
     private static final String LIBRARY = """
             Box; CONSTANT Size; Last == Size - 1; cap[i \\in 1 .. 3] == Size; Apply(Op(_)) == Op(Size)

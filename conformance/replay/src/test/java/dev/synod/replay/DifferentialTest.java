@@ -52,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares the engine with the reference evaluator on generated modules. The two share neither values nor name resolution. The modules have
  * instances with parameters, recursion, operator arguments and primes; {@code -Dsynod.seed} and {@code -Dsynod.seeds} select the formulas.
  */
+@Tag("core")
 class DifferentialTest {
     private static final Path TABLE = Path.of("..", "docs", "supported-tla.md");
     private static final int[] DEPTHS = {2, 1, 2, 3, 2, 1, 2, 2, 1, 2, 3, 2, 1, 2, 2, 4};

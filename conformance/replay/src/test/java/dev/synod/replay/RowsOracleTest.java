@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * tries several values for each row that is never logged, and a verdict must hold for all of them.
  */
 @Tag("sweep")
+@Tag("core")
 class RowsOracleTest {
     private static final int TRACES = 200;
     private static final List<Integer> KEYS = List.of(1, 2, 3);

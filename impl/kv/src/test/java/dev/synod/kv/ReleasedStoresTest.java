@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stores that earlier versions wrote keep their keys and sessions. The README beside them has their history. */
+@Tag("core")
 class ReleasedStoresTest {
     private static final Path RELEASED = Path.of("..", "cluster", "src", "test", "resources", "released");
 

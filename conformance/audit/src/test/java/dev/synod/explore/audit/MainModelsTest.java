@@ -30,6 +30,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Each bundled specification has a main model that is large enough for a seeded bug to violate the main invariant in it. */
 @Tag("sweep")
+@Tag("core")
 class MainModelsTest {
     private static final Path SPECS = Path.of("../../specs");
     /** A bug may make the model infinite. */

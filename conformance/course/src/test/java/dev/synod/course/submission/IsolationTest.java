@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Under bubblewrap, a submission is cut off from the machine, and is still graded. CI does not allow these tests to be skipped. */
 @NullMarked
+@Tag("core")
 class IsolationTest {
     private static final String PROBE = """
             test -r "$1/kit.jar" && echo kit

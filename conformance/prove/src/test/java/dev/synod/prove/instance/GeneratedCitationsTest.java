@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the verdicts on automatic and written theorems that cite each other with the engine's search. */
 @NullMarked
+@Tag("core")
 class GeneratedCitationsTest {
     @TempDir
     private Path folder;

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the verdicts on random step, refinement and liveness theorems with the engine's liveness search. */
+@Tag("core")
 class GeneratedRanksTest {
     /**
      * No value is guessed for this constant. So no sample refutes a premise, and the kernel gets the false ones too.

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The rules for counting do not apply to what only looks like a finite sum or size. No counterexample ends these searches early. */
 @NullMarked
 @Tag("sweep")
+@Tag("core")
 class AlmostSumsTest {
     private static final Path CLAIMS = Path.of("src/test/resources/almost-sums.txt");
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Automatic and written theorems stand in one module and cite each other. */
 @NullMarked
 @Tag("sweep")
+@Tag("core")
 class CitedTheoremsTest {
     /** That y stays natural is inductive only where x is. */
     private static final String SUMS = """

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * run it, and the rest to one encoding or to the search for counterexamples. In {@code manyRecursions} nearly all go to one encoding.
  */
 @NullMarked
+@Tag("core")
 class GeneratedTheoremsTest {
     private static final int MODULE = 250;
     private static final int CYCLE = 25;

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Step properties, refinements and liveness properties: what is proved, and what a failure says. */
+@Tag("core")
 class TemporalProofsTest {
     private static final String COUNTER = """
             VARIABLES x, y

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the decision procedure with the evaluation of random formulas on all short lassos. */
 @Tag("sweep")
+@Tag("core")
 class TableauTest {
     private static final long SEED = Long.getLong("synod.seed", 7);
     private static final int LENGTH = 4;

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Histories with timeouts, times and keys get the verdict of a search that neither splits nor prunes. */
 @Tag("sweep")
+@Tag("core")
 class GeneratedHistoriesTest {
     private static final long SEED = Long.getLong("synod.seed", 1);
     private static final int ROUNDS = Integer.getInteger("synod.histories", 200);

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every claim has its evidence, and algorithms.md shows it. {@code -Psweep -Dsynod.write=true} writes that page anew. */
+@Tag("core")
 class ClaimsTest {
     private static final Path PAGE = Path.of("../docs/algorithms.md");
     private static final String BEGIN = "<!-- Generated from the files claims.json by ClaimsTest. -->\n";
