@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  */
 @AnalyzeClasses(packages = {"dev.synod", "tlc2"}, importOptions = {ImportOption.DoNotIncludeTests.class, FloorsTest.OwnClasses.class})
 @ArchTag("sweep")
-@Tag("core")
+@ArchTag("core")
 class FloorsTest {
 
     /** Leaves out the mutants and recordings, which come in a jar of tests that the other option does not know for one, and TLC. */

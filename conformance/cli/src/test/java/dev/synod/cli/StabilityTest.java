@@ -25,7 +25,7 @@ import org.apiguardian.api.API.Status;
  */
 @AnalyzeClasses(packages = {"dev.synod", "tlc2"}, importOptions = {ImportOption.DoNotIncludeTests.class, FloorsTest.OwnClasses.class})
 @ArchTag("sweep")
-@Tag("core")
+@ArchTag("core")
 class StabilityTest {
     private static final Path PAGE = Path.of("..", "docs", "upgrading.md");
     private static final String HEADING = "## API stability";

@@ -26,7 +26,7 @@ import java.util.List;
 /** The result of a trace reaches its writers as a value. Only released signatures turn it into text, or read that back. */
 @AnalyzeClasses(packages = {"dev.synod", "tlc2"}, importOptions = {ImportOption.DoNotIncludeTests.class, FloorsTest.OwnClasses.class})
 @ArchTag("sweep")
-@Tag("core")
+@ArchTag("core")
 class TypedTraceResultsTest {
     static final String RELEASED_WRITERS = "dev[.]synod[.]replay[.]result[.](ReplayStory|ReplayJson|ReleasedResults)";
 

@@ -16,7 +16,7 @@ import dev.synod.runtime.Machine;
 /** Who may know whom. */
 @AnalyzeClasses(packages = "dev.synod", importOptions = ImportOption.DoNotIncludeTests.class)
 @ArchTag("sweep")
-@Tag("core")
+@ArchTag("core")
 class ArchitectureTest {
 
     @ArchTest
