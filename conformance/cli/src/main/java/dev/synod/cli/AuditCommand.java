@@ -17,6 +17,7 @@ import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.Mutant;
 import dev.synod.spec.finding.NearestNames;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.WorkFiles;
 import dev.synod.tlc.report.ProgressLines;
@@ -124,6 +125,10 @@ final class AuditCommand implements Callable<Integer> {
         audits.run(settings.cores(), report -> standings.add(tell(out, report)));
         if (!standings.contains(Audit.Standing.WRONG)) {
             audit.omissions().ifPresent(out::println);
+            if (names.isEmpty()) {
+                audit.unauditedConfigurations().forEach(config -> out.println("Not run: " + Words.path(config)
+                        + ", which belongs to no algorithm or manifest (synod check " + Words.shell(config) + ")"));
+            }
             out.flush();
         }
         return json.finish((standings.contains(Audit.Standing.WRONG) ? ExitCode.WRONG

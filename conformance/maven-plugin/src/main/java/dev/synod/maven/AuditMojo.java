@@ -307,6 +307,11 @@ public final class AuditMojo extends AbstractMojo {
             Audit.table(report).forEach(progress);
         }
         summarize(audit, reports);
+        if (!reactor.isTyped("algorithm")) {
+            audit.unauditedConfigurations().stream().filter(config -> !reactor.bindsCheckFor(config))
+                    .forEach(config -> getLog().warn(Words.path(config) + " is not checked by the audit, because it belongs to no"
+                            + " algorithm or manifest. Add <goal>check</goal> beside <goal>audit</goal> in the POM."));
+        }
         if (!failed.isEmpty()) {
             throw new MojoFailureException(AuditSummary.failures(failed));
         }

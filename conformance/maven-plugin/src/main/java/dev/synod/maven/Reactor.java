@@ -98,6 +98,14 @@ record Reactor(MavenSession session, MavenProject project, MojoExecution executi
         return !peersIn(module).isEmpty() || executions(module).anyMatch(other -> UP_TO_VERIFY.matcher(phase(other)).matches());
     }
 
+    /** Returns whether {@code mvn verify} runs the goal check in this module, or in another that contains a file. */
+    boolean bindsCheckFor(Path file) {
+        return all().stream().filter(module -> module.equals(project) || file.startsWith(home(module)))
+                .flatMap(module -> module.getBuildPlugins().stream()).filter(this::isSynod)
+                .flatMap(plugin -> plugin.getExecutions().stream()).filter(other -> other.getGoals().contains("check"))
+                .anyMatch(check -> check.getPhase() == null || UP_TO_VERIFY.matcher(check.getPhase()).matches());
+    }
+
     /** Returns the modules of the reactor, selected or not. */
     List<MavenProject> all() {
         return Objects.requireNonNullElse(session.getAllProjects(), session.getProjects());

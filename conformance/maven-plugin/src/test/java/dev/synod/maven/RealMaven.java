@@ -109,7 +109,7 @@ final class RealMaven {
         }
     }
 
-    private static String element(Path pom, String name) {
+    static String element(Path pom, String name) {
         try {
             return Files.readString(pom).replaceFirst("(?s)<parent>.*?</parent>", "").split("</?" + name + ">")[1];
         } catch (IOException e) {

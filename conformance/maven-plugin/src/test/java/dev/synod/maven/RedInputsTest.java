@@ -3,10 +3,13 @@ package dev.synod.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.files.OutputFile;
 import dev.synod.junit.ModelCheck;
+import dev.synod.runtime.AlgorithmProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -190,5 +193,40 @@ class RedInputsTest {
         pom(project, "red", "<profiles><profile><id>proofs</id><activation><property><name>proofs</name></property>"
                 + "</activation>" + plugin(BOUND.formatted("prove")) + "</profile></profiles>");
         assertThat(rerun(RealMaven.build(project, "verify", "-Dproofs").failed())).contains("Red_proof.tla: WRONG");
+    }
+
+    /** Writes the project of {@code synod new lock}, without its tests, around the red models. */
+    private void starter() throws IOException {
+        Path templates = RealMaven.ROOT.resolve("conformance/cli/src/main/resources/dev/synod/cli/starter");
+        Map<String, String> files = new HashMap<>(Map.of("pom.xml", "pom.xml",
+                "Machine.java", "src/main/java/lock/Lock.java", "Provider.java", "src/main/java/lock/LockProvider.java",
+                "AlgorithmProvider", "src/main/resources/META-INF/services/" + AlgorithmProvider.class.getName(),
+                "Mutants.java", "src/test/java/lock/LockMutants.java",
+                "MutantProvider", "src/test/resources/META-INF/services/dev.synod.runtime.MutantProvider"));
+        Stream.of("Node.java", "Message.java", "Generous.java")
+                .forEach(name -> files.put(name, "src/main/java/lock/" + name));
+        Stream.of("Module.tla", "MCModule.tla", "MCModule.cfg", "manifest.json", "siblings.json")
+                .forEach(name -> files.put(name, "specs/lock/" + name.replace("Module", "Lock")));
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            String text = Files.readString(templates.resolve(file.getKey())).replace("@Module@", "Lock")
+                    .replaceAll("@(name|package|group)@", "lock").replace("@synod.version@", RealMaven.VERSION)
+                    .replaceAll("@(?!junit)(\\w+)\\.version@", "@maven-$1-plugin.version@");
+            OutputFile.writeString(project.resolve(file.getValue()), Pattern.compile("@(.+?\\.version)@").matcher(text)
+                    .replaceAll(version -> RealMaven.element(RealMaven.ROOT.resolve("pom.xml"), version.group(1))));
+        }
+    }
+
+    @Test
+    void theStarterAndAProjectThatBindsOnlyTheAudit() throws Exception {
+        starter();
+        String[] build = {"verify", "-DskipTests", "-Dsynod.schedules=2"};
+        assertThat(RealMaven.build(project, build).failed()).contains("4 FAILED, 1 UNKNOWN", "1 up to date")
+                .doesNotContain("is not checked");
+
+        Path pom = project.resolve("pom.xml");
+        String onlyAudit = Files.readString(pom).replace("<goal>check</goal>", "");
+        Files.writeString(pom, onlyAudit);
+        assertThat(RealMaven.build(project, build).passed()).doesNotContain("MCLock.cfg is not checked")
+                .contains(MODELS.stream().map(name -> name + ".cfg is not checked by the audit").toList());
     }
 }

@@ -19,6 +19,7 @@ import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.CheckedModels;
+import dev.synod.tlc.manifest.EnclosingManifests;
 import dev.synod.tlc.manifest.ManifestReader;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
@@ -341,15 +342,28 @@ public class Audit {
 
     /** Returns the specifications that have no machine on the class path, by their folders' names, such as those of histories. */
     public List<String> withoutMachine() {
-        Set<Path> owned = Algorithms.all().stream()
-                .flatMap(algorithm -> folders().find(algorithm.spec()).stream())
-                .map(Path::getParent)
-                .collect(Collectors.toSet());
+        Set<Path> owned = foldersOfAlgorithms();
         return ModelFinder.manifests(specs).stream()
                 .map(manifest -> manifest.toAbsolutePath().normalize().getParent())
                 .filter(folder -> !owned.contains(folder))
                 .map(folder -> folder.getFileName().toString())
                 .toList();
+    }
+
+    private Set<Path> foldersOfAlgorithms() {
+        return Algorithms.all().stream()
+                .flatMap(algorithm -> folders().find(algorithm.spec()).stream())
+                .map(Path::getParent)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the configurations that no audit checks, because they are in no folder of an algorithm or a manifest. */
+    public List<Path> unauditedConfigurations() {
+        Set<Path> owned = foldersOfAlgorithms();
+        List<Path> outside = ModelFinder.configurationsBelow(specs,
+                path -> owned.contains(path) || Files.exists(path.resolve(ManifestReader.FILE_NAME)));
+        return owned.contains(specs.toAbsolutePath().normalize()) ? List.of()
+                : outside.stream().filter(config -> EnclosingManifests.modelsOf(config).isEmpty()).toList();
     }
 
     /**

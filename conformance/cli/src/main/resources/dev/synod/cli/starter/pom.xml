@@ -60,6 +60,12 @@
             <goals><goal>audit</goal></goals>
             <configuration><brief>true</brief></configuration>
           </execution>
+          <execution>
+            <!-- Checks every other model in specs. It reuses the audit's results. -->
+            <id>check-models</id>
+            <phase>verify</phase>
+            <goals><goal>check</goal></goals>
+          </execution>
         </executions>
       </plugin>
     </plugins>
