@@ -64,4 +64,15 @@ class BundledSpecsTest {
         assertThat(folders.module("lock/Lock")).isEqualTo(near.resolve("Lock.tla"));
         assertThat(folders.orElse(() -> Optional.of(bundled)).module("lock/Other")).isEqualTo(bundled.resolve("lock/Other.tla"));
     }
+
+    @Test
+    void anEditedTruncatedOrDeletedCopyIsRestored() throws IOException {
+        Map<String, String> files = Map.of("specs/A.tla", "x < 1", "specs/B.tla", "x < 2", "specs/c/C.tla", "x < 3");
+        Path copies = unpacked(files).orElseThrow();
+        Files.writeString(copies.resolve("A.tla"), "x < 9");
+        Files.writeString(copies.resolve("B.tla"), "");
+        Files.delete(copies.resolve("c/C.tla"));
+        assertThat(unpacked(files)).contains(copies);
+        files.forEach((name, text) -> assertThat(copies.resolve(name.substring("specs/".length()))).hasContent(text));
+    }
 }

@@ -1,10 +1,8 @@
 package dev.synod.cli.options;
 
-import dev.synod.files.OutputFile;
-import dev.synod.tlc.ContentHash;
-import dev.synod.tlc.Folders;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.cache.Unpacker;
 import dev.synod.tlc.check.WorkFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,8 +10,10 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 
@@ -23,6 +23,8 @@ import java.util.jar.JarFile;
  */
 public final class BundledSpecs {
     private static final String FOLDER = "specs";
+    /** A process compares the copies with the jar only once. */
+    private static final Map<String, Optional<Path>> FOLDERS = new ConcurrentHashMap<>();
 
     private BundledSpecs() {
     }
@@ -31,12 +33,12 @@ public final class BundledSpecs {
      * Returns the folder with the specifications; empty if this program was packaged without them.
      */
     public static Optional<Path> folder() {
-        return bundled(FOLDER);
+        return FOLDERS.computeIfAbsent(FOLDER, BundledSpecs::bundled);
     }
 
     /** Returns the folder with the recorded traces of these specifications; empty likewise. */
     public static Optional<Path> traces() {
-        return bundled("traces");
+        return FOLDERS.computeIfAbsent("traces", BundledSpecs::bundled);
     }
 
     /** Returns the jar or the directory of classes from which this program runs. */
@@ -72,38 +74,14 @@ public final class BundledSpecs {
     }
 
     private static Optional<Path> unpacked(JarFile jar, Path cache, String name) throws IOException {
-        List<JarEntry> entries = Collections.list(jar.entries()).stream()
-                .filter(entry -> entry.getName().startsWith(name + "/") && !entry.isDirectory()).toList();
-        if (entries.isEmpty()) {
-            return Optional.empty();
-        }
-        ContentHash hash = new ContentHash();
-        entries.forEach(entry -> hash.add(entry.getName(), Long.toHexString(entry.getCrc())));
-        Path folder = cache.resolve(name + "-" + hash.hex().substring(0, 12));
-        if (Files.isDirectory(folder)) {
-            return Optional.of(folder);
-        }
-        Files.createDirectories(cache);
-        // It appears whole or not at all, whoever else does the same at the same time.
-        Path part = Files.createTempDirectory(cache, "part");
-        for (JarEntry entry : entries) {
-            Path file = part.resolve(entry.getName().substring(name.length() + 1)).normalize();
-            if (!file.startsWith(part)) {
-                throw new IOException(entry.getName());
-            }
-            Files.createDirectories(file.getParent());
-            try (InputStream in = jar.getInputStream(entry)) {
-                OutputFile.copy(in, file);
+        Map<String, byte[]> files = new TreeMap<>();
+        for (JarEntry entry : Collections.list(jar.entries())) {
+            if (entry.getName().startsWith(name + "/") && !entry.isDirectory()) {
+                try (InputStream in = jar.getInputStream(entry)) {
+                    files.put(entry.getName().substring(name.length() + 1), in.readAllBytes());
+                }
             }
         }
-        try {
-            OutputFile.move(part, folder);
-        } catch (IOException e) {
-            Folders.delete(part);
-            if (!Files.isDirectory(folder)) {
-                throw e;
-            }
-        }
-        return Optional.of(folder);
+        return files.isEmpty() ? Optional.empty() : Optional.of(Unpacker.unpack(files, hash -> cache.resolve(name + "-" + hash)));
     }
 }

@@ -1,13 +1,10 @@
 package dev.synod.replay.source;
 
-import dev.synod.files.OutputFile;
-import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.cache.Unpacker;
 import dev.synod.tlc.check.WorkFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,21 +42,12 @@ final class BuiltInSpecs {
     }
 
     private static Path unpacked(List<String> modules) throws IOException {
-        Map<String, String> texts = new LinkedHashMap<>();
+        Map<String, byte[]> files = new LinkedHashMap<>();
         for (String module : modules) {
             try (InputStream in = Objects.requireNonNull(BuiltInSpecs.class.getResourceAsStream(module + ".tla"))) {
-                texts.put(module, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+                files.put(module + ".tla", in.readAllBytes());
             }
         }
-        ContentHash hash = new ContentHash();
-        texts.forEach(hash::add);
-        Path folder = WorkFiles.cache().resolve("specs-" + hash.hex().substring(0, 12));
-        for (Map.Entry<String, String> module : texts.entrySet()) {
-            Path file = folder.resolve(module.getKey() + ".tla");
-            if (!Files.isRegularFile(file)) {
-                OutputFile.writeString(file, module.getValue());
-            }
-        }
-        return folder;
+        return Unpacker.unpack(files, hash -> WorkFiles.cache().resolve("specs-" + hash));
     }
 }

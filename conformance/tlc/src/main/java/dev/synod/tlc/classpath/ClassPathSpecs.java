@@ -1,12 +1,11 @@
 package dev.synod.tlc.classpath;
 
-import dev.synod.files.OutputFile;
 import dev.synod.spec.library.BundledModules;
-import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.cache.Unpacker;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -133,19 +132,9 @@ public final class ClassPathSpecs {
     }
 
     private Path copy(String name, String prefix, Map<String, byte[]> files) throws IOException {
-        ContentHash hash = new ContentHash().add("prefix", prefix);
-        files.forEach(hash::add);
-        Path root = copies.resolve(hash.hex().substring(0, 12)).resolve(name);
-        for (Map.Entry<String, byte[]> file : files.entrySet()) {
-            Path copy = root.resolve(prefix).resolve(file.getKey()).normalize();
-            if (!copy.startsWith(root)) {
-                throw new UnusableInputException(name, "the file " + file.getKey(), "paths inside the jar", "rebuild the jar");
-            }
-            if (!Files.isRegularFile(copy) || !Arrays.equals(Files.readAllBytes(copy), file.getValue())) {
-                OutputFile.write(copy, file.getValue());
-            }
-        }
-        return root;
+        Map<String, byte[]> placed = new TreeMap<>();
+        files.forEach((path, content) -> placed.put(Path.of(prefix).resolve(path).toString(), content));
+        return Unpacker.unpack(placed, hash -> copies.resolve(hash).resolve(name));
     }
 
     /** Returns the first file with a relative path, or all directories with it. */
