@@ -4,11 +4,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the bundled proofs that a change can break: all if the prover changed, or else those whose modules or models did. */
+/** Finds the bundled proofs whose modules or models have changed. */
 final class ChangedProofs {
-    /** The prover, the readers of modules with their libraries, the evaluators that sample for it, and the version of Z3. */
-    private static final Pattern PROVER =
-            Pattern.compile("conformance/(prove|spec|tlc|engine|evaluate)/(src/main/.*|pom\\.xml)|pom\\.xml");
     /** The prover takes sample instances from the models beside a proof. */
     private static final Pattern MODEL = Pattern.compile("specs/.*(\\.cfg|/MC\\w*\\.tla)");
     private static final Pattern INNERMOST_COMMENT = Pattern.compile("(?s)\\(\\*(?:(?!\\(\\*|\\*\\)).)*+\\*\\)");
@@ -22,9 +19,6 @@ final class ChangedProofs {
     }
 
     static List<String> of(Checkout checkout, Set<String> changedFiles) {
-        if (changedFiles.stream().anyMatch(PROVER.asMatchPredicate())) {
-            return all(checkout);
-        }
         List<String> affected = importing(checkout, changedFiles);
         List<String> withChangedModels = Stream.concat(changedFiles.stream(), affected.stream())
                 .filter(MODEL.asMatchPredicate()).map(ChangedProofs::directory).toList();
@@ -57,7 +51,7 @@ final class ChangedProofs {
         return shorter.equals(text) ? text.replaceAll("\\\\\\*.*", "") : withoutComments(shorter);
     }
 
-    private static String directory(String file) {
+    static String directory(String file) {
         return file.substring(0, file.lastIndexOf('/'));
     }
 

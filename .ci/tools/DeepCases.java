@@ -73,14 +73,14 @@ final class DeepCases implements TestExecutionListener {
 
     private static boolean passes(Case each, ExpectedSkips expected) {
         System.out.println("deep: started " + each.name());
-        double before = CpuTime.seconds();
+        long start = System.nanoTime();
         Timer watchdog = failAfterTimeout(each);
         DeepCases run = new DeepCases(expected).run(DiscoverySelectors.selectUniqueId(each.id()), Map.of());
         watchdog.cancel();
 
         boolean failed = run.failed || run.ended.isEmpty() && !run.skipped;
         String harmless = run.skipped ? "skipped" : "ok";
-        System.out.printf("deep: %s, %.0f CPU-s, %s%n", failed ? "FAILED" : harmless, CpuTime.seconds() - before, each.name());
+        System.out.printf("deep: %s, %.0f s, %s%n", failed ? "FAILED" : harmless, (System.nanoTime() - start) / 1e9, each.name());
         return !failed;
     }
 

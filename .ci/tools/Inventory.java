@@ -10,10 +10,12 @@ import java.util.regex.Pattern;
 final class Inventory {
     private static final String TEST_ROOT = "/src/test/java/";
     private static final Pattern SWEEP = Pattern.compile("(?m)^\\s*@[\\w.]*Tag\\(\"(sweep|environment)\"\\)");
+    private static final Pattern CORE = Pattern.compile("(?m)^\\s*@[\\w.]*Tag\\(\"core\"\\)");
     private static final Pattern DEEP = Pattern.compile("(?m)^\\s*@[\\w.]*Tag\\(\"deep\"\\)");
     private static final Pattern SAMPLING = Pattern.compile("AlgorithmSample|\"tests\\.labs\"");
 
     private final Map<Check, Pattern> files = new LinkedHashMap<>();
+    private final Set<Check> core = new HashSet<>();
     private final Set<Check> sampling = new HashSet<>();
     private final Map<String, String> deepClasses = new TreeMap<>();
 
@@ -29,6 +31,7 @@ final class Inventory {
             String name = lab.split("/")[3];
             add(new Check(Check.Kind.LAB, name), "conformance/course/labs/" + name + "/.*");
         }
+        ChangedProofs.all(checkout).forEach(proof -> add(new Check(Check.Kind.PROOF, proof), Pattern.quote(proof)));
         add(new Check(Check.Kind.SCRIPT, "service"), "\\.ci/service|conformance/docs/(service\\.md|example/.*)");
         add(new Check(Check.Kind.SCRIPT, "archive"), "\\.ci/readme|README\\.md|conformance/cli/(pom\\.xml|src/main/assembly/.*)");
     }
@@ -39,6 +42,11 @@ final class Inventory {
 
     boolean isChanged(Check check, Set<String> changedFiles) {
         return changedFiles.stream().anyMatch(files.get(check).asMatchPredicate());
+    }
+
+    /** Returns whether a class runs in every round, and so is in no shard. */
+    boolean isCore(Check check) {
+        return core.contains(check);
     }
 
     /** Returns whether a class tests only the algorithms or labs of the shard, and so has to run in each. */
@@ -58,6 +66,9 @@ final class Inventory {
             Check check = new Check(Check.Kind.CLASS, name);
             // Two modules may have a class of one name.
             add(check, ".*" + Pattern.quote(TEST_ROOT + moduleAndFile[1]));
+            if (CORE.matcher(text).find()) {
+                core.add(check);
+            }
             if (SAMPLING.matcher(text).find()) {
                 sampling.add(check);
             }

@@ -1,5 +1,4 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -7,7 +6,6 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,16 +23,6 @@ final class RoundTest {
     private static final Checkout PROJECT = new Checkout(Path.of("."));
     private static final String TESTS = "conformance/m/src/test/java/p/";
     private static final String SWEEP = "@Tag(\"sweep\")\n";
-    private static final String TABLE = """
-            core 1 class p.Core
-            1 1 class p.First
-            2 1 class p.Second
-            3 1 algorithm two-words
-            3 1 algorithm other
-            4 1 lab lock
-            4 1 script service
-            4 1 script archive
-            """;
 
     private Checkout small;
 
@@ -52,16 +40,15 @@ final class RoundTest {
     void createRepository(@TempDir Path root) throws IOException {
         small = new Checkout(root);
         small.git("init", "--quiet");
-        for (String name : List.of("Core", "First", "Second")) {
-            write(TESTS + name + ".java", SWEEP);
-        }
+        write(TESTS + "Core.java", SWEEP + "@Tag(\"core\")");
+        write(TESTS + "One.java", SWEEP);
+        write(TESTS + "Two.java", SWEEP);
         write("specs/f/two-words/manifest.json", "{}");
         write("specs/f/two-words/A_proof.tla", "EXTENDS Naturals,\n  B");
         write("specs/f/two-words/B.tla", "I == INSTANCE A");
         write("specs/f/two-words/C_proof.tla", "EXTENDS Family");
         write("specs/g/other/manifest.json", "{}");
         write("conformance/course/labs/lock/lab.json", "{}");
-        write(Shards.FILE, TABLE);
         commit();
         raiseTo(1);
     }
@@ -69,26 +56,17 @@ final class RoundTest {
     @Test
     void theCoreAndTheFourShardsOfTheProjectAreEverything() {
         Inventory inventory = new Inventory(PROJECT);
-        Shards shards = new Shards(PROJECT.rows(Shards.FILE), inventory);
-        Set<Check> run = new HashSet<>();
-        inventory.checks().stream().filter(check -> shards.group(check).equals(Shards.CORE)).forEach(run::add);
-        Shards.NUMBERS.forEach(number -> run.addAll(new Round(PROJECT, List.of(number)).selected()));
+        Set<Check> run = new HashSet<>(new Round(PROJECT, List.of("1", "2", "3", "4")).selected());
+        assertTrue(run.addAll(inventory.checks().stream().filter(inventory::isCore).toList()));
 
         assertEquals(inventory.checks(), run);
-        assertEquals(List.of("**/*$*"), new Round(PROJECT, List.of("all")).excludes());
-    }
-
-    @Test
-    void theShardsOfTheProjectCostTheSame() {
-        Shards shards = new Shards(PROJECT.rows(Shards.FILE), new Inventory(PROJECT));
-        IntSummaryStatistics seconds = Shards.NUMBERS.stream().mapToInt(shards::seconds).summaryStatistics();
-
-        assertTrue(seconds.getMax() <= 1.1 * seconds.getMin(), "move checks in " + Shards.FILE + " to a cheaper shard: " + seconds);
+        assertEquals(inventory.checks(), Set.copyOf(new Round(PROJECT, List.of("all")).selected()));
     }
 
     @Test
     void roundsTakeTheShardsInTurnWithNewSeeds() throws IOException {
-        List<String> expected = List.of("p.Core p.Second", "p.Core two-words other", "p.Core lock service archive", "p.Core p.First");
+        List<String> expected = List.of("p.Core specs/f/two-words/A_proof.tla specs/f/two-words/C_proof.tla", "p.Core lock service",
+                "p.Core p.Two two-words", "p.Core p.One other archive");
         Set<Integer> seeds = new HashSet<>();
         for (int round = 2; round <= 5; round++) {
             raiseTo(round);
@@ -99,24 +77,24 @@ final class RoundTest {
     }
 
     @Test
-    void aClassOnNoListAlwaysRuns() throws IOException {
-        write(TESTS + "New.java", SWEEP);
+    void aClassThatSamplesAlgorithmsRunsInEveryShard() throws IOException {
+        write(TESTS + "Sampling.java", SWEEP + "AlgorithmSample.names()");
 
-        assertEquals("p.First p.New", selected("1"));
-        assertEquals(List.of("**/*$*", "p/Core.java", "p/First.java"), round("2").excludes());
+        assertEquals("p.One p.Sampling other archive", selected("1"));
+        assertEquals(List.of("**/*$*", "p/Core.java", "p/One.java"), round("4").excludes());
     }
 
     @Test
     void whatChangedRunsUntilTheRoundIsRaised() throws IOException {
-        write(TESTS + "Second.java", SWEEP + "// edited");
+        write(TESTS + "Two.java", SWEEP + "// edited");
         commit();
         write("impl/algorithms/src/main/java/dev/synod/algorithms/f/twowords/Machine.java", "");
         write("conformance/course/labs/lock/lab.json", "{ }");
-        assertEquals("p.Core p.First p.Second two-words lock", selected());
+        assertEquals("p.Core p.One p.Two two-words other lock archive", selected());
 
         commit();
         raiseTo(5);
-        assertEquals("p.Core p.First", selected());
+        assertEquals("p.Core p.One other archive", selected());
     }
 
     @Test
@@ -125,44 +103,34 @@ final class RoundTest {
         write("specs/g/lib/Family.tla", "EXTENDS Network");
         write("specs/f/two-words/A.tla", "EXTENDS Rings");
         commit();
-        raiseTo(5);
+        raiseTo(3);
         write("specs/lib/Unused.tla", "");
         write("specs/f/two-words/C_proof.tla", "");
         write("specs/lib/README.md", "");
-        assertEquals("p.Core p.First", selected());
+        assertEquals(List.of(), selected(Check.Kind.ALGORITHM));
         write("specs/lib/Network.tla", "");
-        assertEquals("p.Core p.First other", selected());
+        assertEquals(List.of("other"), selected(Check.Kind.ALGORITHM));
         write("specs/lib/Rings.tla", "");
-        assertEquals("p.Core p.First two-words other", selected());
+        assertEquals(List.of("two-words", "other"), selected(Check.Kind.ALGORITHM));
     }
 
     @Test
     void aChangedModuleSelectsTheProofsThatImportIt() throws IOException {
-        assertEquals(List.of(), round().changedProofs());
+        assertEquals(List.of(), selected(Check.Kind.PROOF));
         write("specs/f/two-words/A.tla", "");
-        assertEquals(List.of("specs/f/two-words/A_proof.tla"), round().changedProofs());
+        assertEquals(List.of("specs/f/two-words/A_proof.tla"), selected(Check.Kind.PROOF));
         write("specs/f/lib/Family.tla", "");
-        assertEquals(List.of("specs/f/two-words/A_proof.tla", "specs/f/two-words/C_proof.tla"), round().changedProofs());
+        assertEquals(List.of("specs/f/two-words/A_proof.tla", "specs/f/two-words/C_proof.tla"), selected(Check.Kind.PROOF));
     }
 
     @Test
-    void aSharedLemmaSelectsTheProofsOfEveryFamilyAndTheProverAll() throws IOException {
+    void aSharedLemmaSelectsTheProofsOfEveryFamily() throws IOException {
         write("specs/g/other/D_proof.tla", "EXTENDS Family");
         write("specs/g/lib/Family.tla", "EXTENDS Lemmas_proof");
         commit();
-        raiseTo(2);
+        raiseTo(5);
         write("specs/lib/Lemmas_proof.tla", "");
-        assertEquals(3, round().changedProofs().size());
-        write("conformance/prove/src/main/java/Kernel.java", "");
-        assertEquals(4, round().changedProofs().size());
-    }
-
-    @Test
-    void theProversModulesAndARunOfEverythingSelectAllProofs() throws IOException {
-        assertEquals(2, round("all").changedProofs().size());
-        for (String module : List.of("spec", "tlc", "engine", "evaluate")) {
-            assertEquals(2, ChangedProofs.of(small, Set.of("conformance/" + module + "/src/main/java/A.java")).size(), module);
-        }
+        assertEquals(3, selected(Check.Kind.PROOF).size());
     }
 
     @Test
@@ -170,30 +138,20 @@ final class RoundTest {
         write("specs/g/other/D_proof.tla", "");
         write("specs/g/other/MCD.tla", "EXTENDS Sizes");
         commit();
-        raiseTo(2);
+        raiseTo(5);
         write("specs/lib/Sizes.tla", "");
-        assertEquals(List.of("specs/g/other/D_proof.tla"), round().changedProofs());
+        assertEquals(List.of("specs/g/other/D_proof.tla"), selected(Check.Kind.PROOF));
         write("specs/f/two-words/A.cfg", "");
-        assertEquals(3, round().changedProofs().size());
+        assertEquals(3, selected(Check.Kind.PROOF).size());
     }
 
     @Test
     void aCommentHidesNoImport() throws IOException {
         write("specs/g/other/D_proof.tla", "EXTENDS D, \\* why\n (* a (* nested *)\n one *) Lemmas");
         commit();
-        raiseTo(2);
+        raiseTo(5);
         write("specs/lib/Lemmas.tla", "");
-        assertEquals(List.of("specs/g/other/D_proof.tla"), round().changedProofs());
-    }
-
-    @Test
-    void aTableThatWouldLoseACheckIsRefused() throws IOException {
-        write(TESTS + "Sampling.java", SWEEP + "AlgorithmSample.names()");
-        write(TESTS + "New.java", SWEEP);
-        for (String row : List.of("5 1 class p.New", "1 1 class p.Gone", "2 1 class p.First", "1 1 class p.Sampling")) {
-            write(Shards.FILE, TABLE + row);
-            assertTrue(assertThrows(IllegalArgumentException.class, this::round).getMessage().contains(row));
-        }
+        assertEquals(List.of("specs/g/other/D_proof.tla"), selected(Check.Kind.PROOF));
     }
 
     @Test
@@ -216,6 +174,10 @@ final class RoundTest {
 
     private String selected(String... arguments) {
         return round(arguments).selected().stream().map(Check::name).collect(Collectors.joining(" "));
+    }
+
+    private List<String> selected(Check.Kind kind) {
+        return Round.names(round().selected(), kind);
     }
 
     private void raiseTo(int round) throws IOException {
