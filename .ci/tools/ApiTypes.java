@@ -22,7 +22,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.RecordComponentVisitor;
 
-/** What japicmp ignores about the types in a jar: their status in {@code @API}, and the components of records. */
+/** What japicmp ignores about the types in a jar: their status in {@code @API}, the components of records, and new constants of enums. */
 final class ApiTypes {
     private final Map<String, Type> types = new TreeMap<>();
 
@@ -72,14 +72,14 @@ final class ApiTypes {
                 .flatMap(type -> Stream.concat(Stream.of(type.name), type.members.stream())).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Returns the components of each public record in a compatible package. Record patterns depend on them. */
-    Map<String, List<String>> records() {
-        return types.values().stream().filter(type -> type.isPublic && type.isRecord && !isInternal(parent(type.name)))
+    /** Returns the components or constants of each public record and enum in a compatible package. Patterns and switches list them. */
+    Map<String, List<String>> closedTypes() {
+        return types.values().stream().filter(type -> type.isPublic && type.isClosed && !isInternal(parent(type.name)))
                 .collect(Collectors.toMap(type -> type.name, type -> type.components, (first, second) -> first, TreeMap::new));
     }
 
-    List<String> components(String record) {
-        return types.get(record).components;
+    List<String> components(String closedType) {
+        return types.get(closedType).components;
     }
 
     /** Returns whether a type is one of some types, or nested in one. */
@@ -105,7 +105,7 @@ final class ApiTypes {
         private final List<String> internalMembers = new ArrayList<>();
         private final String name;
         private final boolean isPublic;
-        private final boolean isRecord;
+        private final boolean isClosed;
         private String status = "";
 
         Type(byte[] code) {
@@ -113,7 +113,7 @@ final class ApiTypes {
             ClassReader reader = new ClassReader(code);
             name = reader.getClassName().replace('/', '.');
             isPublic = (reader.getAccess() & Opcodes.ACC_PUBLIC) != 0;
-            isRecord = "java/lang/Record".equals(reader.getSuperName());
+            isClosed = List.of("java/lang/Record", "java/lang/Enum").contains(reader.getSuperName());
             reader.accept(this, ClassReader.SKIP_CODE);
         }
 
@@ -141,6 +141,9 @@ final class ApiTypes {
 
         @Override
         public FieldVisitor visitField(int access, String field, String descriptor, String signature, Object constant) {
+            if ((access & Opcodes.ACC_ENUM) != 0) {
+                components.add(field);
+            }
             Consumer<String> memberStatus = addMember(access, field + " " + descriptor);
             return new FieldVisitor(Opcodes.ASM9) {
                 @Override

@@ -26,14 +26,18 @@ final class ReleasedApi {
     private static final String WITH_INTERNAL_MEMBERS = "35c0c396";
     /** A member of a package-private interface is public to japicmp, but no program can name it. */
     private static final String UNNAMEABLE = "dev\\.synod\\.(prove\\.(Kind|Val)|trace\\.reader\\.ValueType)\\$.*";
-    /** The components that records of ea131b17 have gained. upgrading.md lists these exceptions. */
+    /** What records and enums have gained from one release to another. upgrading.md lists these exceptions. */
     private static final Map<String, List<String>> GAINED = Map.of(
-            "ea131b17 dev.synod.trace.TraceEvent", List.of("details"),
-            "ea131b17 dev.synod.trace.TraceHeader", List.of("options"),
-            "ea131b17 dev.synod.tlc.manifest.Model", List.of("refusal"),
-            "ea131b17 dev.synod.prove.Suggestion", List.of("proved", "unchecked"),
-            "ea131b17 dev.synod.algorithms.byzantine.zyzzyva.Zyzzyva$Replica",
-            List.of("begun", "confirms", "tentative", "checkpoints", "stable"));
+            "dev.synod.trace.TraceEvent", List.of("details"),
+            "dev.synod.trace.TraceHeader", List.of("options"),
+            "dev.synod.tlc.manifest.Model", List.of("refusal"),
+            "dev.synod.prove.Suggestion", List.of("proved", "unchecked"),
+            "dev.synod.algorithms.byzantine.zyzzyva.Zyzzyva$Replica",
+            List.of("begun", "confirms", "tentative", "checkpoints", "stable"),
+            "dev.synod.trace.reader.MappedName$Kind", List.of("FIELD"),
+            "dev.synod.trace.reader.LogFiles$Format", List.of("WRITTEN"),
+            "dev.synod.explore.ProofResults$Result", List.of("UNCONFIRMED"),
+            "dev.synod.junit.simulation.Schedule$Kind", List.of("DELAY"));
     private static final String INTERNAL = "@org.apiguardian.api.API(status = org.apiguardian.api.API.Status.INTERNAL) ";
 
     private record Build(String name, Path jar, ApiTypes types) {
@@ -102,12 +106,12 @@ final class ReleasedApi {
                 .filter(name -> name.matches(UNNAMEABLE) || ApiTypes.isWithin(name, marked))
                 .forEach(excluded::add);
         List<String> breaks = new ArrayList<>(japicmp(released.jar(), present.jar(), excluded));
-        released.types().records().forEach((name, had) -> {
+        released.types().closedTypes().forEach((name, had) -> {
             if (!excluded.contains(name) && present.types().names().contains(name)) {
                 List<String> has = present.types().components(name);
-                List<String> gained = GAINED.getOrDefault(released.name() + " " + name, List.of());
-                if (!has.equals(Stream.concat(had.stream(), gained.stream()).toList())) {
-                    breaks.add("record " + name + " had the components " + had + " and has " + has);
+                List<String> gained = GAINED.getOrDefault(name, List.of());
+                if (!has.equals(Stream.concat(had.stream(), gained.stream()).distinct().toList())) {
+                    breaks.add(name + " had the components or constants " + had + " and has " + has);
                 }
             }
         });
@@ -137,13 +141,15 @@ final class ReleasedApi {
     private static void findSeededBreaks(Path work) throws IOException {
         Build before = seeded(work, WITH_INTERNAL_TYPES, """
                 public record Grown(int a) { }
+                public enum Kind { OLD }
                 public void removed() { }
                 """ + INTERNAL + "public static class Hidden { public record Inner(int a) { } }");
         Build after = seeded(work, "after", """
                 public record Grown(int a, int b) { public Grown(int a) { this(a, 0); } }
+                public enum Kind { OLD, NEW }
                 """ + INTERNAL + "public static class Added { public record Inner(int a) { } }");
         String found = added(before, after, ApiTypes::api) + " " + breaks(before, after) + " " + added(before, after, ApiTypes::marked);
-        if (!found.matches("(?s).*REMOVED METHOD.*removed.*Grown had the components.*\\[dev.synod.Seeded\\$Added]")
+        if (!found.matches("(?s).*REMOVED METHOD.*removed.*Grown had the.*Kind had the.*\\[dev.synod.Seeded\\$Added]")
                 || found.contains("Inner")) {
             System.err.println("compatibility: the seeded breaks were not reported as expected: " + found);
             System.exit(1);

@@ -70,7 +70,7 @@ class ReleasedDataTest {
     @ValueSource(strings = {"labs/raymond-implement", "labs/chang-roberts-specify", "e8aa13d1/labs/chang-roberts-specify",
         "e8aa13d1/labs/chang-roberts-prove", "35c0c396/labs/chang-roberts-specify", "35c0c396/labs/chang-roberts-prove",
         "8730d86a/labs/Turnstile-specify", "8730d86a/labs/cidon-prove", "12ee2d62/labs/cidon-prove",
-        "12ee2d62/labs/Countdown-prove", "12ee2d62/labs/Turnstile-specify"})
+        "12ee2d62/labs/Countdown-prove", "12ee2d62/labs/Turnstile-specify", "792b7078/labs/two-locks-prove", "792b7078/labs/quiz"})
     @Tag("sweep")
     void theReferenceOfAGeneratedLabGetsAllPoints(String name) throws Exception {
         Lab lab = Lab.read(Release.RESOURCES.resolve(name));
@@ -164,13 +164,34 @@ class ReleasedDataTest {
             grading | grade --lab Turnstile-specify --labs LABS --all DIR/download --out DIR/grades | 0 submissions graded
             """)
     void aSampleOfTheEighthReleasePassesAndStaysUnchanged(String sample, String command, String printed) throws IOException {
-        copy("12ee2d62/" + sample);
+        assertResult("12ee2d62/" + sample, command, 0, printed);
+    }
+
+    @Tag("sweep")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            logs     | replay DIR/every-action.ndjson      | 0 | : ok
+            logs     | replay DIR/flexible.ndjson          | 0 | : ok
+            logs     | replay DIR/quorums.ndjson           | 0 | : ok
+            logs     | replay DIR/too-few-votes.ndjson     | 1 | ValueIsChosen
+            logs     | replay DIR/outside-model.ndjson     | 3 | unknown after 4 events
+            mixed    | prove DIR --kernel-only --specs DIR | 0 | Jobs_proof
+            fairness | prove DIR --kernel-only --specs DIR | 0 | Bell_proof
+            fairness | check DIR --strict --rerun --json   | 0 | fairness-outside-next
+            pluscal  | check DIR --strict --rerun --json   | 0 | translator-warning
+            """)
+    void aSampleOfTheNinthReleaseKeepsItsResult(String sample, String command, int status, String printed) throws IOException {
+        assertResult("792b7078/" + sample, command, status, printed);
+    }
+
+    private void assertResult(String sample, String command, int status, String printed) throws IOException {
+        copy(sample);
         Map<String, String> before = Lab.texts(folder);
         String labs = Release.RESOURCES.resolve("12ee2d62/labs").toString();
         List<String> arguments = Stream.of(command.split(" "))
                 .map(word -> word.replace("LABS", labs).replace("DIR", folder.toString())).toList();
 
-        assertThat(CommandRun.of(arguments).ending(0)).contains(printed).doesNotContain("unseen-row");
+        assertThat(CommandRun.of(arguments).ending(status)).contains(printed).doesNotContain("unseen-row");
         assertThat(Lab.texts(folder)).containsAllEntriesOf(before);
     }
 
