@@ -25,6 +25,7 @@ import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.WorkFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -178,10 +179,7 @@ final class ProveCommand implements Callable<Integer> {
             try {
                 statuses.add(check(prover, module, out));
             } catch (UnsupportedByToolException e) {
-                notices().println(("unknown: " + e.getMessage()).indent(2).stripTrailing());
-                notices().flush();
-                report.end(ProofVerdict.UNKNOWN);
-                statuses.add(ExitCode.UNDECIDED);
+                statuses.add(unknown(e.getMessage()));
             } catch (UnusableInputException e) {
                 if (modules.size() == 1) {
                     throw e;
@@ -191,6 +189,11 @@ final class ProveCommand implements Callable<Integer> {
                 spec.commandLine().getErr().flush();
                 report.invalid(e.getMessage());
                 statuses.add(ExitCode.UNUSABLE);
+            } catch (RuntimeException | StackOverflowError e) {
+                if (modules.size() == 1 || e instanceof UncheckedIOException) {
+                    throw e;
+                }
+                statuses.add(unknown("the prover failed with " + e + ". For details, prove this module alone"));
             }
         }
         ExitCode worst = Stream.of(ExitCode.WRONG, ExitCode.UNUSABLE, ExitCode.UNDECIDED).filter(statuses::contains).findFirst()
@@ -200,6 +203,13 @@ final class ProveCommand implements Callable<Integer> {
             spec.commandLine().getOut().flush();
         }
         return worst.status();
+    }
+
+    private ExitCode unknown(String reason) {
+        notices().println(("unknown: " + reason).indent(2).stripTrailing());
+        notices().flush();
+        report.end(ProofVerdict.UNKNOWN);
+        return ExitCode.UNDECIDED;
     }
 
     private boolean hasWrittenProofs(Path module) {

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -180,6 +181,11 @@ class FloorsTest {
     @ArchTest
     static final ArchRule NO_PROOF_RESTS_ON_AN_EVALUATOR = noClasses().that().resideInAnyPackage(KERNEL).or().resideInAnyPackage(SORTED)
             .should().dependOnClassesThat().resideInAnyPackage("dev.synod.engine..", "dev.synod.evaluate..", "dev.synod.replay..");
+
+    /** Any other solver would take Ctrl-C away from Java. */
+    @ArchTest
+    static final ArchRule SOLVERS_ARE_MADE_IN_ONE_PLACE = noClasses().that().doNotHaveFullyQualifiedName("dev.synod.prove.solver.Z3")
+            .should().callMethodWhere(DescribedPredicate.describe("makes a solver", call -> call.getName().matches("mk(Simple)?Solver")));
 
     private static String[] prover(String... stages) {
         return List.of(stages).stream().map(stage -> "dev.synod.prove." + stage).toArray(String[]::new);

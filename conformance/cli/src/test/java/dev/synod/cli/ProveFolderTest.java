@@ -9,6 +9,8 @@ import dev.synod.tlc.check.WorkFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,6 +58,15 @@ class ProveFolderTest {
         module("B", "THEOREM Right == TRUE OBVIOUS");
 
         assertThat(prove(2)).contains("A.tla", "Right is proved");
+    }
+
+    @Test
+    void aFailureOfTheProverStopsNoOtherModule() throws IOException {
+        String chain = IntStream.range(0, 5000).mapToObj(i -> "D" + (i + 1) + " == ~~D" + i + "\n").collect(Collectors.joining());
+        module("A", "D0 == TRUE\n" + chain + "THEOREM D5000 OBVIOUS");
+        module("B", "THEOREM Right == TRUE OBVIOUS");
+
+        assertThat(prove(3)).contains("the prover failed", "Right is proved");
     }
 
     @Test

@@ -88,6 +88,9 @@ public final class ProveMojo extends AbstractModulesMojo {
             return report(module, Status.UNDECIDED, e.getMessage());
         } catch (UnusableInputException e) {
             return report(module, Status.WRONG, e.getMessage());
+        } catch (RuntimeException | StackOverflowError e) {
+            getLog().debug(e);
+            return report(module, Status.UNDECIDED, "the prover failed with " + e + ". For details, run Maven with -X");
         }
     }
 

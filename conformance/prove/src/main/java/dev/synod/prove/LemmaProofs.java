@@ -76,7 +76,7 @@ final class LemmaProofs {
         for (Step lemma : lemmas) {
             Definition name = lemma.name();
             String title = "the lemma " + (name == null ? "at " + lemma.position() : name.name());
-            Judgement judgement = failure(name == null ? lemma.position() : name.body().position())
+            Judgement judgement = failure(lemma.position())
                     .map(why -> Judgement.unknown(title, why)).orElse(Judgement.proved(title, "", "", false));
             obligations.add(judgement);
             each.accept(judgement);
@@ -87,7 +87,8 @@ final class LemmaProofs {
     private Optional<Home> home(String name) {
         return modules.computeIfAbsent(name, key -> name.equals(root.root()) ? Optional.of(home(root))
                 : folders.stream().map(folder -> folder.resolve(name + ".tla")).filter(Files::isRegularFile).findFirst()
-                        .map(file -> ProofReader.read(file, folders)).map(read -> home(new FlatModule(read.resolved(), read.syntax()))));
+                        .map(file -> ProofReader.read(folders.get(0).resolve(name + ".tla"), folders))
+                        .map(read -> home(new FlatModule(read.resolved(), read.syntax()))));
     }
 
     private Home home(FlatModule flat) {

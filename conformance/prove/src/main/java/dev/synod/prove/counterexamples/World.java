@@ -16,6 +16,7 @@ import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.Obligation;
 import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.obligations.induction.Steps;
+import dev.synod.prove.solver.Z3;
 import dev.synod.prove.solver.Z3Library;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -142,7 +143,7 @@ final class World implements AutoCloseable {
         Set<String> names = new TreeSet<>();
         Stream.concat(all.stream(), others.stream()).forEach(f -> names.addAll(translation.logic.names(f)));
         Context z3 = translation.logic.z3;
-        Solver solver = z3.mkSolver();
+        Solver solver = Z3.solver(z3);
         solver.setParameters(Question.limit(z3, milliseconds));
         solver.add(all.toArray(BoolExpr[]::new));
         solver.add(translation.logic.facts(names).stream().map(Logic.Fact::is).toArray(BoolExpr[]::new));

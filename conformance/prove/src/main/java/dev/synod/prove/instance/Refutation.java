@@ -6,6 +6,7 @@ import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
 import dev.synod.prove.encoding.sorted.Logic;
 import dev.synod.prove.kernel.sorted.Question;
+import dev.synod.prove.solver.Z3;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -53,7 +54,7 @@ final class Refutation {
         all.addAll(pairs);
         logic.facts(names).forEach(fact -> all.add(fact.is()));
 
-        Solver solver = logic.z3.mkSimpleSolver();
+        Solver solver = Z3.simpleSolver(logic.z3);
         Params params = Question.limit(logic.z3, MILLISECONDS);
         params.add("auto_config", false);
         params.add("mbqi", models);

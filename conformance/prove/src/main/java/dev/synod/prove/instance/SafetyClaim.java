@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * A theorem {@code behaviour => []P /\ []Q} in which P and Q are state predicates.
  *
- * @param position where its statement is written
+ * @param position where it is written
  */
 @NullMarked
 public record SafetyClaim(Position position, Expr behaviour, List<Expr> properties) {
@@ -37,8 +37,7 @@ public record SafetyClaim(Position position, Expr behaviour, List<Expr> properti
                 List<Expr> properties = Exprs.conjuncts(sides.get(1)).stream().filter(part -> part.is(Builtin.ALWAYS))
                         .map(part -> part.parts().get(0)).filter(part -> part.level().atMost(Level.STATE)).toList();
                 if (!properties.isEmpty()) {
-                    claims.add(new SafetyClaim(step.name() == null ? step.position() : step.name().body().position(), sides.get(0),
-                            properties));
+                    claims.add(new SafetyClaim(step.position(), sides.get(0), properties));
                 }
             }
         }

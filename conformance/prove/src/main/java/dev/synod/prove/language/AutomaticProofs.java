@@ -77,7 +77,7 @@ final class AutomaticProofs {
         this.folders = folders;
         spec = module.spec();
         invariant = Obligations.invariant(prover);
-        spec.statements().forEach(step -> statements.put(GivenLemmas.position(step), step));
+        spec.statements().forEach(step -> statements.put(step.position(), step));
         statements.forEach((position, step) -> {
             if (isHint(step)) {
                 module.theorems().remove(position);
@@ -178,7 +178,7 @@ final class AutomaticProofs {
     }
 
     private boolean hasProvedLeaves(Step step) {
-        Walk.Theorem theorem = Objects.requireNonNull(module.theorems().get(GivenLemmas.position(step)));
+        Walk.Theorem theorem = Objects.requireNonNull(module.theorems().get(step.position()));
         return module.start(theorem).stream().allMatch(leaf -> ModuleProofs.result(leaf).standing() == Standing.PROVED);
     }
 
@@ -191,7 +191,7 @@ final class AutomaticProofs {
     /** Returns the first stage that can use all that an automatic theorem cites. An invariant is shared, not cited. */
     private int stage(Step theorem) {
         return cited(Stream.concat(ProofMethod.usesBefore(spec, theorem), Stream.of(theorem)))
-                .mapToInt(used -> depth(GivenLemmas.position(used))
+                .mapToInt(used -> depth(used.position())
                         - (isAutomatic(used) && !TemporalTheorems.includes(used) ? 1 : 0)).max().orElse(0);
     }
 
@@ -255,7 +255,7 @@ final class AutomaticProofs {
 
     private Stage prove(int number, List<Step> members) {
         List<Step> available = cited(members.stream())
-                .filter(step -> !members.contains(step) && depth(GivenLemmas.position(step)) <= number).toList();
+                .filter(step -> !members.contains(step) && depth(step.position()) <= number).toList();
         AutomaticStage selection = new AutomaticStage(module, members, available);
         List<InductionResult> induction = new ArrayList<>();
         InductionResult whole;

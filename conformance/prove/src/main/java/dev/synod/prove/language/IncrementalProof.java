@@ -24,6 +24,7 @@ import dev.synod.spec.finding.Place;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
 import dev.synod.spec.sany.ProofReader;
 import dev.synod.tlc.TlaSource;
 import java.nio.file.Path;
@@ -115,7 +116,7 @@ final class IncrementalProof implements LiveProof {
     private List<Finding> induction(Path module, ResolvedSpec spec, FairnessCheck fairness,
             Consumer<Supplier<List<StepStatus>>> listener) {
         List<Place> theorems = Stream.concat(SafetyClaim.of(spec).stream().map(SafetyClaim::position), TemporalTheorems.claimed(spec)
-                .stream().map(step -> step.name() == null ? step.position() : step.name().body().position()))
+                .stream().map(Step::position))
                 .filter(at -> at.module().equals(spec.name())).map(Position::place).distinct().toList();
         List<String> code = spec.sources().values().stream().flatMap(text -> TlaSource.withoutComments(String.join("\n", text)).lines())
                 .map(String::stripTrailing).filter(text -> !text.isEmpty()).toList();

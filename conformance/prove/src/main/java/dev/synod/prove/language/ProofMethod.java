@@ -76,7 +76,7 @@ enum ProofMethod {
         return (onlyCitations || defined) && claims.stream().anyMatch(claim -> claim.claim() instanceof Step.Assert
                 && GivenLemmas.statement(claim).level() == Level.TEMPORAL && !GivenLemmas.isBundled(claim)
                 && (claim.proof() == null || SafetyClaim.of(spec).stream()
-                        .anyMatch(safety -> safety.position().equals(GivenLemmas.position(claim)))));
+                        .anyMatch(safety -> safety.position().equals(claim.position()))));
     }
 
     static boolean isOwn(ResolvedSpec spec, Step step) {

@@ -131,8 +131,13 @@ final class ProofRun {
         }
     }
 
+    /** The parser looks a module up by its name, so this path gives it the root's folders in the root's order. */
+    private Path besideRoot(Path file) {
+        return rootFile.resolveSibling(file.getFileName());
+    }
+
     private ModuleProofs read(Path file) {
-        ProofReader.Read read = ProofReader.read(file, folders);
+        ProofReader.Read read = ProofReader.read(besideRoot(file), folders);
         ModuleProofs module = new ModuleProofs(read.resolved(), read.syntax(), settings, pool, session);
         // An instance may substitute values of other kinds than an induction infers, so this one may infer none.
         automatic.put(module, new AutomaticProofs(module, settings.prover().kernelOnly(), file, folders));
@@ -380,7 +385,7 @@ final class ProofRun {
 
     private boolean induction(String name, Path file) {
         try {
-            InductionResult result = Obligations.prove(settings.prover().untilFailure(), file, folders, each -> { });
+            InductionResult result = Obligations.prove(settings.prover().untilFailure(), besideRoot(file), folders, each -> { });
             relyOn(result);
             if (result.isUnconfirmed()) {
                 unconfirmedInductions.add(name);
@@ -396,7 +401,7 @@ final class ProofRun {
 
     /** An automatic proof has not seen the assumptions that this module adds, which may contradict the kinds that it has inferred. */
     private Optional<String> conflict(Path file) {
-        FlatModule proved = FlatModule.read(file, folders, Map.of());
+        FlatModule proved = FlatModule.read(besideRoot(file), folders, Map.of());
         FlatModule whole = new FlatModule(root.spec(), syntax);
         if (whole.assumptions().size() == proved.assumptions().size()) {
             return Optional.empty();

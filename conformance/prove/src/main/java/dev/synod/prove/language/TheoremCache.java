@@ -1,7 +1,6 @@
 package dev.synod.prove.language;
 
 import dev.synod.prove.Prover;
-import dev.synod.prove.obligations.GivenLemmas;
 import dev.synod.prove.solver.ProofCache;
 import dev.synod.spec.Specification;
 import dev.synod.spec.resolved.Position;
@@ -51,7 +50,7 @@ final class TheoremCache {
                 Position proof = theorem.proof().position();
                 // The first and the last line stay, because other units may share them.
                 List<String> inner = lines.subList(proof.line(), Math.max(proof.line(), proof.endLine() - 1));
-                proofs.put(GivenLemmas.position(theorem), i + "\n" + String.join("\n", inner));
+                proofs.put(theorem.position(), i + "\n" + String.join("\n", inner));
                 inner.clear();
                 ends.add(proof.endColumn());
             }

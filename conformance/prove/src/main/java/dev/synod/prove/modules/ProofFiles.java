@@ -54,7 +54,7 @@ public final class ProofFiles {
         Specification specification;
         try {
             specification = ProofReader.syntax(module, library);
-        } catch (UnusableInputException e) {
+        } catch (UnusableInputException | StackOverflowError e) {
             return mentionsTheorem(module) ? Content.PROOFS : Content.NOTHING;
         }
         List<Unit.Theorem> own = Stream.concat(specification.module().units(Unit.Theorem.class),

@@ -44,7 +44,7 @@ final class Citations {
     Fact.Source source(Definition statement) {
         Fact.Kind kind = statement.kind() == Definition.Kind.ASSUMPTION ? Fact.Kind.ASSUMPTION
                 : library.hasAxiom(statement) ? Fact.Kind.LIBRARY : Fact.Kind.THEOREM;
-        return new Fact.Source(kind, statement.source().name(), statement.body().position());
+        return new Fact.Source(kind, statement.source().name(), statement.position());
     }
 
     private List<Name> definitions(Step.Evidence evidence) {

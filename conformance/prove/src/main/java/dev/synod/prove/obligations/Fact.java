@@ -15,7 +15,7 @@ public final class Fact {
     /**
      * The assumption, theorem or USE of a module on which a fact rests.
      *
-     * @param position where its statement is written
+     * @param position that of the whole unit, which no other has. Its formula may be a selected part of any definition
      */
     public record Source(Kind kind, String name, Position position) {
     }

@@ -2,7 +2,6 @@ package dev.synod.prove.obligations;
 
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
-import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import java.util.List;
@@ -55,11 +54,6 @@ public final class GivenLemmas {
 
     public static Expr statement(Step theorem) {
         return ((Step.Assert) theorem.claim()).statement();
-    }
-
-    /** Returns the position by which a {@link Fact.Source} refers to a statement. */
-    public static Position position(Step step) {
-        return step.name() == null ? step.position() : step.name().body().position();
     }
 
     public static boolean isBundled(Step step) {

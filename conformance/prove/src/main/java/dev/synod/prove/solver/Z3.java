@@ -29,6 +29,24 @@ public final class Z3 {
     private Z3() {
     }
 
+    /** Returns a solver that chooses its tactics. */
+    public static Solver solver(Context context) {
+        return withoutSignalHandler(context, context.mkSolver());
+    }
+
+    /** Returns a solver without tactics. */
+    public static Solver simpleSolver(Context context) {
+        return withoutSignalHandler(context, context.mkSimpleSolver());
+    }
+
+    /** Z3's handler for Ctrl-C would replace Java's, and crashes if several threads solve. */
+    private static Solver withoutSignalHandler(Context context, Solver solver) {
+        Params params = context.mkParams();
+        params.add("ctrl_c", false);
+        solver.setParameters(params);
+        return solver;
+    }
+
     /** Runs a solver, and interrupts it when the current task's time is up or its thread is interrupted. */
     public static Status check(Context context, Solver solver) {
         Deadline deadline = Deadline.current();
@@ -70,7 +88,7 @@ public final class Z3 {
 
     /** An interrupt that came too late for a check lasts until the next one, and makes other calls such as {@code push} fail. */
     static void clearInterrupt(Context context) {
-        context.mkSimpleSolver().check();
+        simpleSolver(context).check();
     }
 
     /**
@@ -97,7 +115,7 @@ public final class Z3 {
     }
 
     private static boolean refutes(Context context, String script, boolean models) {
-        Solver solver = context.mkSimpleSolver();
+        Solver solver = simpleSolver(context);
         try {
             Params params = context.mkParams();
             params.add("auto_config", false);

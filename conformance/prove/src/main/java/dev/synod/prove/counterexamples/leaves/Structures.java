@@ -23,6 +23,7 @@ import dev.synod.prove.kernel.sorted.Question;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.obligations.induction.Obligation;
 import dev.synod.prove.obligations.induction.Steps;
+import dev.synod.prove.solver.Z3;
 import dev.synod.prove.solver.Z3Library;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
@@ -211,7 +212,7 @@ public final class Structures {
             all.add(logic.not(translation.evaluator.quietly(() -> translation.evaluator.truth(claim.goal(), translation.scope))));
             Set<String> names = new TreeSet<>();
             all.forEach(f -> names.addAll(logic.names(f)));
-            Solver solver = logic.z3.mkSolver();
+            Solver solver = Z3.solver(logic.z3);
             solver.setParameters(Question.limit(logic.z3, left[0]));
             solver.add(all.toArray(BoolExpr[]::new));
             solver.add(logic.facts(names).stream().map(Logic.Fact::is).toArray(BoolExpr[]::new));

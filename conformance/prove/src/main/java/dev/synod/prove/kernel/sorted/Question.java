@@ -128,7 +128,7 @@ public final class Question implements AutoCloseable {
      * @param all whether to add the costly facts too
      */
     public Answer ask(List<Part> known, boolean all, int milliseconds) {
-        return ask(known, all, z3.mkSolver(), limit(z3, milliseconds));
+        return ask(known, all, Z3.solver(z3), limit(z3, milliseconds));
     }
 
     /** Asks without triggers, which may never stop firing where quantifiers alternate. */
@@ -136,7 +136,7 @@ public final class Question implements AutoCloseable {
         Params params = limit(z3, milliseconds);
         params.add("auto_config", false);
         params.add("ematching", false);
-        return ask(given, false, z3.mkSimpleSolver(), params);
+        return ask(given, false, Z3.simpleSolver(z3), params);
     }
 
     private Answer ask(List<Part> known, boolean all, Solver solver, Params params) {
