@@ -27,26 +27,4 @@
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <targetPath>META-INF</targetPath>
-        <includes><include>LICENSE</include></includes>
-      </resource>
-      <resource>
-        <!-- For tests that have no specification of their own; see BuiltInSpecs. -->
-        <directory>${project.basedir}/../../specs/paxos/any-paxos</directory>
-        <targetPath>dev/synod/replay/source/any-paxos</targetPath>
-        <includes>
-          <include>AnyPaxos.tla</include>
-          <include>FlexiblePaxos.tla</include>
-          <include>PaxosRules.tla</include>
-        </includes>
-      </resource>
-    </resources>
-  </build>
 </project>

@@ -17,4 +17,23 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <targetPath>META-INF</targetPath>
+        <includes><include>LICENSE</include></includes>
+      </resource>
+      <resource>
+        <!-- For tests that have no specification of their own; see RuleModules. -->
+        <directory>${project.basedir}/../../specs/paxos</directory>
+        <targetPath>dev/synod/spec/library</targetPath>
+        <includes><include>any-*/*.tla</include></includes>
+        <excludes><exclude>*/MC*</exclude><exclude>*/*_proof.tla</exclude></excludes>
+      </resource>
+    </resources>
+  </build>
 </project>

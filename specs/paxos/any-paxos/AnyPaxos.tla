@@ -6,7 +6,9 @@
 EXTENDS Integers, FiniteSets
 
 CONSTANTS
-  Node,       \* the members
+  \* The acceptors.  If you also have learners, name any-paxos/PaxosWithLearners,
+  \* and list them in both of its constants Node and Learner.
+  Node,
   FirstSlot   \* the number of the log's first slot
 
 VARIABLES promised, slotPromised, proposals, votes, applied, outcomes

@@ -6,7 +6,9 @@
 EXTENDS Integers, FiniteSets
 
 CONSTANTS
-  Node,         \* the members
+  \* The acceptors.  If you also have learners, name any-paxos/PaxosRules, and
+  \* list them in Node but in no quorum.
+  Node,
   FirstSlot,    \* the number of the log's first slot
   Phase1Size,   \* so many promises let a leader propose
   Phase2Size    \* so many votes choose a value

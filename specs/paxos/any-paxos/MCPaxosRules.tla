@@ -51,6 +51,14 @@ installsWhatIsNotChosen_SnapshotIsChosen(a, s) == TRUE
 forgetsItsPromise_DiskKeepsPromise(a, b) == TRUE
 restartsAhead_RestartSkipsNothing(a, s) == TRUE
 
+\* A later leader takes an entry on the disk for a vote for a proposal.
+inventsAVote_Recover(a, disk) ==
+  LET stored == {Proposal(disk[s][1], s, disk[s][2]) : s \in DOMAIN disk}
+  IN  /\ DiskKeepsVotes(a, disk)
+      /\ proposals' = proposals \cup stored
+      /\ votes' = votes \cup {Vote(a, p) : p \in stored}
+      /\ UNCHANGED <<promised, slotPromised, applied, outcomes>>
+
 \* A vote that is missing from the disk is gone for every later leader.
 forgetsAVote_Recover(a, disk) ==
   /\ votes' = {w \in votes : w.node = a => w.slot \in DOMAIN disk}

@@ -15,6 +15,7 @@ import dev.synod.replay.engine.search.Assignment;
 import dev.synod.replay.engine.search.EventOrder;
 import dev.synod.replay.engine.search.EventReader;
 import dev.synod.replay.engine.search.InitialStates;
+import dev.synod.replay.engine.search.LoggingAdvice;
 import dev.synod.replay.engine.search.Miss;
 import dev.synod.replay.engine.search.OmittedArguments;
 import dev.synod.replay.engine.search.PropertyTracker;
@@ -170,8 +171,12 @@ final class ReplaySession implements SpecChecker.Session {
             return Cause.NONE;
         }
         SpecChecker.Session part = session instanceof SeparateSession parts ? parts.sessionOf(diverged.divergence().event()) : session;
-        if (!(part instanceof ReplaySession replay) || replay.closest == null || replay.closest.guard() == null) {
+        if (!(part instanceof ReplaySession replay) || replay.closest == null) {
             return Cause.NONE;
+        } else if (replay.closest.guard() == null) {
+            LoadedSpecification loaded = replay.specification;
+            return new Cause(LoggingAdvice.onMembership(loaded.engine().spec(), replay.closest.plan(),
+                    exists -> loaded.location(exists.bound().position()).equals(diverged.divergence().closest().location())), List.of());
         }
         // Hidden steps, and the steps of an unfinished line, lead to other states than the one before the event.
         boolean isPlain = replay.header.hidden().isEmpty() && replay.optional == null && diverged.divergence().candidates() == 1;

@@ -38,7 +38,7 @@ class AnyPaxosTest {
     private static String event(int number, String step) {
         String[] words = step.strip().split(" ");
         String[] names = PARAMETERS.get(words[0]).split(" ");
-        String arguments = IntStream.range(0, names.length)
+        String arguments = IntStream.range(0, names.length).filter(i -> !words[i + 1].equals("_"))
                 .mapToObj(i -> "'" + names[i] + "':" + words[i + 1].replaceAll("\\b([a-z])\\b", "'$1'"))
                 .collect(Collectors.joining(","));
         String node = names[0].equals("a") ? words[1] : "leader";
@@ -76,7 +76,7 @@ class AnyPaxosTest {
                                PromiseSlot a 1 1; Propose 1 1 y; Accept c 1 1 y
             """, quoteCharacter = '`')
     void aCorrectDesignIsAccepted(String design, String steps) throws IOException {
-        assertThat(replay("AnyPaxos", "", steps)).as(design).contains("run.ndjson: ok");
+        assertThat(replay("AnyPaxos", "", steps)).as(design).contains("run.ndjson: ok").doesNotContain("warning");
     }
 
     @ParameterizedTest
@@ -96,6 +96,8 @@ class AnyPaxosTest {
             SnapshotIsChosen ~ CHOSEN; Install c 1 ~ for t = 1
             DiskKeepsPromise ~ CHOSEN; Accept c 5 0 x; Restart c 0 -1 ~ promised['c'] = 5 since event 6 at c: Accept
             DiskKeepsVotes ~ CHOSEN; Restart a 5 -1; Recover a {'#map':[[0,[0,x]]]} ~ in votes since event 4 at a
+            DiskInventsNothing ~ CHOSEN; Restart c [] -1; Recover c {'#map':[[0,[9,y]]]} ~ for s = 0
+            DiskInventsNothing ~ CHOSEN; Propose 5 1 y; Recover c {'#map':[[1,[[],y]]]} ~ for s = 1
             RestartSkipsNothing ~ CHOSEN; Restart a 5 0 ~ applied[a] = -1
             DiskKeepsVotes ~ CHOSEN; Restart a 5 -1; Recover a {'#map':[]} ~ in votes since event 4 at a: Accept
             DiskKeepsVotes ~ CHOSEN; Restart a 5 -1; Recover a {'#map':[[0,[5,y]]]} ~ in votes since event 4 at a: Accept
@@ -119,10 +121,37 @@ class AnyPaxosTest {
         assertThat(replay("PaxosRules", sets.replace("['a']", "['c']"), twoPromise)).contains("false-assumption");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', quoteCharacter = '`', textBlock = """
+            CHOSEN; Propose 5 0 7                           ~ Argument v: Log commands, batches and no-ops all with one
+            CHOSEN; Promise b 6; Promise c 6; Propose 6 0 0 ~ Argument v: Log commands
+            CHOSEN; Apply a 0 {'op':x}                      ~ Argument v: Log commands
+            Promise a {'round':1,'node':2}                  ~ Argument b: Log a ballot as an integer
+            Promise a [1,a]                                 ~ Argument b: Log a ballot as an integer
+            CHOSEN; Recover a {'#map':[[0,[5,7]]]}          ~ Argument disk: Log a map
+            CHOSEN; Accept c 5 0 _                          ~ Log the argument v
+            CHOSEN; Accept c _ 0 x                          ~ Log the argument b
+            CHOSEN; Propose 5 1 _; Accept a 5 1 y           ~ Log the argument v
+            """)
+    void aSlipOfTheAdapterIsToldWhatToLog(String steps, String advice) throws IOException {
+        for (String module : List.of("AnyPaxos", "PaxosWithClients")) {
+            assertThat(replay(module, "", steps)).contains("unknown", advice)
+                    .doesNotContain("cannot be compared", "does not log");
+        }
+    }
+
     @Test
-    void valuesOfDifferentTypesAreNotBlamedOnWhatIsNotLogged() throws IOException {
-        assertThat(replay("AnyPaxos", "", "CHOSEN; Propose 5 0 7")).contains("unknown", "cannot be compared")
-                .doesNotContain("the trace does not log");
+    void aLearnerAppliesButCountsInNoQuorum() throws IOException {
+        assertThat(replay("AnyPaxos", "", "CHOSEN; Apply r 0 x")).contains("rule Node: ", "PaxosWithLearners");
+        String learners = ",'Learner':{'#set':['b','c']}";
+        for (String module : List.of("PaxosWithLearners", "PaxosWithClients")) {
+            assertThat(replay(module, learners, "Promise a 5; Propose 5 0 x; Accept a 5 0 x; Apply c 0 x"))
+                    .contains("run.ndjson: ok").doesNotContain("warning");
+            assertThat(replay(module, learners, "Promise b 5; Promise c 5; Propose 5 0 x"))
+                    .contains("QuorumHasPromised: A leader");
+            assertThat(replay(module, learners, "Apply r 0 x")).contains("rule Node: ", "constant Learner");
+            assertThat(replay(module, learners.replace("'c'", "'r'"), "Promise a 5")).contains("false-assumption");
+        }
     }
 
     @Test

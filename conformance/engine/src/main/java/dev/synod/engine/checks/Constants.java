@@ -9,6 +9,7 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
 import dev.synod.spec.finding.Severity;
+import dev.synod.spec.library.RuleModules;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -71,13 +72,18 @@ public final class Constants {
         return names;
     }
 
+    /** Returns whether a name is an optional constant of the bundled rules. */
+    public static boolean hasDefault(ResolvedSpec plain, String name) {
+        return plain.definition(name).filter(definition -> RuleModules.isDefault(definition.position().module(), name)).isPresent();
+    }
+
     /** Reports the constants without a value, and the values from outside of the configuration that are for no constant. */
     static List<Finding> unmatched(ResolvedSpec plain, Formulas formulas) {
         LoadRequest request = formulas.request();
         List<String> declared = plain.constants().stream().map(Symbol::name).toList();
         List<Finding> found = new ArrayList<>();
         request.supplied().forEach((name, origin) -> {
-            if (!declared.contains(name)) {
+            if (!declared.contains(name) && !hasDefault(plain, name)) {
                 found.add(Finding.of(FindingKind.IGNORED_VALUE, Place.NONE, origin + " gives a value for " + name
                         + ", which is not a constant of " + plain.name() + ".tla",
                         declared.isEmpty() ? "It has no constants" : "Its constants are " + String.join(", ", declared)));

@@ -1,5 +1,6 @@
 package dev.synod.engine.value;
 
+import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.NullMarked;
 
@@ -70,7 +71,7 @@ public final class Comparisons {
         Value.Kind kind = a.kind();
         if (kind != b.kind() || kind == Value.Kind.MODEL) {
             if (!isDistinct(known(a), known(b)) && !isDistinct(b, a)) {
-                throw new EvalException.Incomparable(ValueText.brief(a) + " cannot be compared with " + ValueText.brief(b));
+                throw new EvalException.Incomparable(ValueText.brief(a), ValueText.brief(b), List.of(a, b));
             }
         } else if (a instanceof LargeFunction || b instanceof LargeFunction) {
             requireDifference((FunctionValue) a, (FunctionValue) b);
@@ -135,8 +136,7 @@ public final class Comparisons {
     /** Fails unless a value is of the kind of a set's elements, or an untyped model value. */
     static void requireKind(Value value, Value.Kind kind, SetValue set) {
         if (value.kind() != kind && !isDistinct(known(value), set)) {
-            throw new EvalException.Incomparable(ValueText.brief(value) + " cannot be compared with the elements of "
-                    + ValueText.brief(set));
+            throw new EvalException.Incomparable(ValueText.brief(value), "the elements of " + ValueText.brief(set), List.of(value));
         }
     }
 }

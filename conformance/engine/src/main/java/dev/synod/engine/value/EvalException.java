@@ -1,6 +1,7 @@
 package dev.synod.engine.value;
 
 import dev.synod.spec.resolved.Position;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -58,8 +59,23 @@ public class EvalException extends RuntimeException {
     public static final class Incomparable extends Undefined {
         private static final long serialVersionUID = 1L;
 
-        Incomparable(String message) {
-            super(message);
+        private final String difference;
+        private final transient List<?> operands;
+
+        Incomparable(String left, String right, List<?> operands) {
+            super(left + " cannot be compared with " + right);
+            this.difference = left + " has another type than " + right;
+            this.operands = operands;
+        }
+
+        /** Returns the reason in terms of types. */
+        public String difference() {
+            return difference;
+        }
+
+        /** Returns the values that were compared. */
+        public List<?> operands() {
+            return operands;
         }
     }
 

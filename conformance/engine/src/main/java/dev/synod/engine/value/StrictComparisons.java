@@ -1,5 +1,6 @@
 package dev.synod.engine.value;
 
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -89,7 +90,7 @@ public final class StrictComparisons {
 
     private static void requireDecided(Value a, Value b) {
         if (isUndecided(a, b)) {
-            throw new EvalException.Incomparable(ValueText.brief(a) + " cannot be compared with " + ValueText.brief(b));
+            throw new EvalException.Incomparable(ValueText.brief(a), ValueText.brief(b), List.of(a, b));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.synod.replay.source;
 
+import dev.synod.spec.library.RuleModules;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.cache.Unpacker;
 import dev.synod.tlc.check.WorkFiles;
@@ -15,39 +16,38 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The specifications that a trace may name without its project having them: those for histories of Jepsen, Knossos and
- * porcupine, and those for anyone's Paxos. They are unpacked on first use, since the parser reads files.
+ * porcupine, and {@link RuleModules}. They are unpacked on first use, since the parser reads files.
  */
 @NullMarked
 final class BuiltInSpecs {
-    /** The modules that are unpacked together, because they use each other. */
-    private static final List<List<String>> GROUPS = List.of(
-            List.of("histories/Register"),
-            List.of("histories/AppendMap"),
-            List.of("any-paxos/PaxosRules", "any-paxos/AnyPaxos", "any-paxos/FlexiblePaxos"));
+    private static final List<String> HISTORIES = List.of("histories/Register", "histories/AppendMap");
 
     private BuiltInSpecs() {}
 
     /** Returns the file of the module that a header names; empty if it is none of these. */
     static Optional<Path> find(String spec) {
         try {
-            for (List<String> group : GROUPS) {
-                if (group.contains(spec)) {
-                    return Optional.of(unpacked(group).resolve(spec + ".tla"));
-                }
-            }
-            return Optional.empty();
+            Map<String, byte[]> files = files(spec);
+            return files.isEmpty() ? Optional.empty() : Optional.of(
+                    Unpacker.unpack(files, hash -> WorkFiles.cache().resolve("specs-" + hash)).resolve(spec + ".tla"));
         } catch (IOException e) {
             throw new SpecException("the bundled specification " + spec + " cannot be unpacked: " + Words.why(e));
         }
     }
 
-    private static Path unpacked(List<String> modules) throws IOException {
+    private static Map<String, byte[]> files(String spec) throws IOException {
         Map<String, byte[]> files = new LinkedHashMap<>();
-        for (String module : modules) {
-            try (InputStream in = Objects.requireNonNull(BuiltInSpecs.class.getResourceAsStream(module + ".tla"))) {
-                files.put(module + ".tla", in.readAllBytes());
+        if (HISTORIES.contains(spec)) {
+            try (InputStream in = Objects.requireNonNull(BuiltInSpecs.class.getResourceAsStream(spec + ".tla"))) {
+                files.put(spec + ".tla", in.readAllBytes());
+            }
+        } else if (RuleModules.SPECS.contains(spec)) {
+            // They use each other, and side by side any tool finds them.
+            String folder = spec.substring(0, spec.indexOf('/'));
+            for (String rules : RuleModules.SPECS) {
+                files.put(folder + rules.substring(rules.indexOf('/')) + ".tla", RuleModules.bytes(rules));
             }
         }
-        return Unpacker.unpack(files, hash -> WorkFiles.cache().resolve("specs-" + hash));
+        return files;
     }
 }

@@ -46,10 +46,10 @@ public final class BundledModules {
         return NAMES.contains(name(module));
     }
 
-    /** Returns the text of a bundled module, in ASCII; empty for any other. The name may end in {@code .tla}. */
+    /** Returns the text of a bundled module or one of {@link RuleModules}; empty for any other. The name may end in {@code .tla}. */
     public static Optional<byte[]> bytes(String module) {
         if (!has(module)) {
-            return Optional.empty();
+            return RuleModules.specOf(name(module)).map(RuleModules::bytes);
         }
         try (InputStream in = BundledModules.class.getResourceAsStream(name(module) + EXTENSION)) {
             return Optional.of(in.readAllBytes());

@@ -18,6 +18,7 @@ import dev.synod.replay.engine.specification.Symmetry;
 import dev.synod.replay.engine.values.TraceValues;
 import dev.synod.replay.engine.values.Updating;
 import dev.synod.replay.source.SpecException;
+import dev.synod.spec.library.RuleModules;
 import dev.synod.trace.Fields;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -45,7 +46,6 @@ import java.util.stream.Stream;
  * the next state. Whatever does not fit the specification is reported with its line.
  */
 public final class EventReader {
-    private static final int MAX_HINTS = 1_000;
     private static final Fields<Value> NOTHING = new Fields<>(new String[0], new Value[0]);
 
     private final LoadedSpecification specification;
@@ -238,42 +238,26 @@ public final class EventReader {
     public List<Value> hints(DecodedEvent decoded) {
         List<Value> hints = decoded.hints();
         if (hints.isEmpty()) {
-            decoded.args().values().forEach(v -> addParts(v, hints));
-            decoded.event().details().bindings().values().forEach(v -> addParts(values.decode(v), hints));
-            decoded.event().details().checks().forEach(check -> addParts(values.pattern(check.value()), hints));
+            decoded.args().values().forEach(v -> ValueParts.add(v, hints));
+            decoded.event().details().bindings().values().forEach(v -> ValueParts.add(values.decode(v), hints));
+            decoded.event().details().checks().forEach(check -> ValueParts.add(values.pattern(check.value()), hints));
             for (dev.synod.trace.Value v : decoded.event().state().values()) {
                 if (v instanceof dev.synod.trace.Value.Updates updates) {
                     updates.updates().stream().filter(u -> u.argument() != null)
-                            .forEach(u -> addParts(values.decode(u.argument()), hints));
+                            .forEach(u -> ValueParts.add(values.decode(u.argument()), hints));
                 } else if (v instanceof dev.synod.trace.Value.Unlogged) {
                     continue;
                 } else if (v instanceof dev.synod.trace.Value.Except except) {
                     except.changed().forEach(e -> {
-                        addParts(values.decode(e.key()), hints);
-                        addParts(values.decode(e.value()), hints);
+                        ValueParts.add(values.decode(e.key()), hints);
+                        ValueParts.add(values.decode(e.value()), hints);
                     });
                 } else {
-                    addParts(values.pattern(v), hints);
+                    ValueParts.add(values.pattern(v), hints);
                 }
             }
         }
         return hints;
-    }
-
-    private static void addParts(Value value, List<Value> parts) {
-        if (parts.size() >= MAX_HINTS) {
-            return;
-        }
-        if (value instanceof Partial partial) {
-            partial.entries().values().forEach(v -> addParts(v, parts));
-            return;
-        }
-        parts.add(value);
-        if (value instanceof SetValue set) {
-            set.forEach(v -> addParts(v, parts));
-        } else if (value instanceof FunctionValue function) {
-            Arrays.stream(function.values()).forEach(v -> addParts(v, parts));
-        }
     }
 
     /** Returns the arguments that an event gives to a disjunct: those logged, and the acting node where it was not. */
@@ -701,9 +685,17 @@ public final class EventReader {
 
     /** Returns the variables that no event has given so far, though they may have changed. */
     public List<String> neverGiven() {
+        List<String> loggable = worthLogging();
         return specification.variables().keySet().stream()
                 .filter(v -> !checks.mention(v))
-                .filter(v -> awaited.contains(v) || !header.observed().contains(v) && !header.shared().contains(v)).toList();
+                .filter(v -> awaited.contains(v) || loggable.contains(v)).toList();
+    }
+
+    /** Returns the variables that the trace does not log, although a program might. */
+    List<String> worthLogging() {
+        List<String> variables = new ArrayList<>(unobserved());
+        specification.engine().spec().sources().keySet().forEach(module -> variables.removeAll(RuleModules.historyVariables(module)));
+        return variables;
     }
 
     /** Returns the variables that the trace does not log. */

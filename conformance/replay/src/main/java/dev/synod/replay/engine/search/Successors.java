@@ -18,6 +18,7 @@ import dev.synod.spec.resolved.NextRelation.Exists;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -147,6 +148,7 @@ public final class Successors {
         private final Listener listener;
         private boolean done;
         private boolean hasStep;
+        private boolean hasNotedTypes;
 
         Search(Question question, SearchNotes notes, Listener listener) {
             this.question = question;
@@ -161,7 +163,15 @@ public final class Successors {
         }
 
         void failed(RuntimeException e) {
-            notes.miss(CANNOT_EVALUATE + plan.disjunct().name() + ": " + Evaluation.message(e));
+            if (notes.missed() != null) {
+                return;
+            }
+            Optional<String> advice = Optional.empty();
+            if (e instanceof EvalException.Incomparable types) {
+                hasNotedTypes = true;
+                advice = LoggingAdvice.onTypes(specification.engine().spec(), plan, question.action(), question.args(), types);
+            }
+            notes.miss(CANNOT_EVALUATE + plan.disjunct().name() + ": " + advice.orElseGet(() -> Evaluation.message(e)));
         }
 
         @Override
@@ -256,7 +266,14 @@ public final class Successors {
 
         @Override
         public void open(Exists exists, String why) {
-            notes.miss(plan.disjunct().name() + " was not tried with all values of " + exists.names() + ": " + why);
+            String text = plan.disjunct().name() + " was not tried with all values of " + exists.names() + ": " + why
+                    + (question.action() == null ? "" : ". Log the argument " + exists.names());
+            if (hasNotedTypes) {
+                // The value of the wrong type may have been a guess for this argument.
+                notes.missFirst(text);
+            } else {
+                notes.miss(text);
+            }
         }
 
         @Override

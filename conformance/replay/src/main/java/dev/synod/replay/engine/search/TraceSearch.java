@@ -482,7 +482,7 @@ public final class TraceSearch {
                 boolean undefined = count().equals(BigInteger.ONE) && steps.hidden.isEmpty()
                         && known.lost.text().startsWith(Successors.CANNOT_EVALUATE);
                 return new Undecided(new Verdict.Unknown("no explanation was found for event " + event.n() + " ("
-                        + event.describe() + "), but " + known.lost, undefined ? List.of() : reader.unobserved()), known.lost.cause());
+                        + event.describe() + "), but " + known.lost, undefined ? List.of() : reader.worthLogging()), known.lost.cause());
             }
             return new Refused(decoded, tried);
         }

@@ -216,7 +216,8 @@ public final class SpecLoader {
         Overrides configured = ModelLoader.overrides(fitting);
         Map<Name, String> replaced = new LinkedHashMap<>(configured.replaced());
         bounded.forEach((name, definition) -> replaced.put(Name.of(name), definition));
-        return new Overrides(replaced, configured.assigned().stream().filter(name -> !name.module().isEmpty()
+        Stream<Name> optional = header.constants().keySet().stream().filter(name -> Constants.hasDefault(root, name)).map(Name::of);
+        return new Overrides(replaced, Stream.concat(configured.assigned().stream(), optional).filter(name -> !name.module().isEmpty()
                 || root.definition(name.name()).isPresent() && names.arity(name.name()) == 0
                         && LoadRequests.constants(header).contains(name.name())).collect(Collectors.toSet()));
     }
