@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -370,6 +371,7 @@ public final class Tracer implements Closeable {
         /** The values in the last event of this step, by call. A step that is logged again may replace these. */
         private Map<String, Map<String, Value>> written = Map.of();
         private EventDetails details;
+        private Consumer<Map<String, Value>> listener;
 
         private Step(TraceLog trace, String action) {
             this.trace = trace;
@@ -638,6 +640,14 @@ public final class Tracer implements Closeable {
             });
         }
 
+        /** Adds a listener, to which {@link #log} passes the step's arguments on the calling thread. */
+        public Step whenLogged(Consumer<Map<String, Value>> added) {
+            if (trace != null) {
+                listener = listener == null ? added : listener.andThen(added);
+            }
+            return this;
+        }
+
         /**
          * Logs the step, in its {@linkplain #reserve reserved} place if it has one.
          *
@@ -647,6 +657,9 @@ public final class Tracer implements Closeable {
         public Stamp log() {
             if (trace != null) {
                 guarded(() -> end(content()));
+            }
+            if (listener != null) {
+                guarded(() -> listener.accept(new LinkedHashMap<>(args)));
             }
             return slot == null ? NO_STAMP : slot.stamp;
         }

@@ -18,6 +18,8 @@ public record Finding(String reason, Schedule schedule, String details, String t
     public static final String NONDETERMINISTIC = "the run is not deterministic";
     /** The reason if a trace can be neither accepted nor rejected. */
     public static final String UNDECIDED = "the trace cannot be validated";
+    /** The reason if a healthy node executes no new request after the faults. */
+    public static final String NO_PROGRESS = "no progress after the faults";
 
     @Override
     public String toString() {

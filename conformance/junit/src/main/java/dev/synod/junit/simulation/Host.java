@@ -41,4 +41,11 @@ public interface Host<M> extends Executor {
 
     /** Starts to log a step of this node. */
     Tracer.Step step(String action);
+
+    /**
+     * Reports that this node has executed the request with a number. {@link SimulationTest#progress()} needs this only
+     * if the adapter does not log the steps {@code Request} and {@code Execute}.
+     */
+    default void executed(int request) {
+    }
 }

@@ -20,28 +20,30 @@ import org.jspecify.annotations.NullMarked;
  * @param lateness    the longest delay of a late duplicate; zero if there are none
  * @param sendCrash   the probability that a node crashes directly after a send
  * @param start       the time before which nothing is drawn
+ * @param end         the time after which nothing is drawn
  */
 @NullMarked
-record RandomFaults(FaultDraws draws, double requestRate, int lateness, double sendCrash, Chance chance, long start) {
+record RandomFaults(FaultDraws draws, double requestRate, int lateness, double sendCrash, Chance chance, long start, long end) {
     static RandomFaults none() {
-        return new RandomFaults(new FaultDraws(FaultPlan.NONE), 0, 0, 0, new Chance(0), 0);
+        return new RandomFaults(new FaultDraws(FaultPlan.NONE), 0, 0, 0, new Chance(0), 0, 0);
     }
 
-    /** Returns the crashes, partitions and requests up to a time. */
-    List<Event> ofNodes(List<String> nodes, long end) {
+    /** Returns the crashes, partitions and requests. Only some of the nodes may stop for ever. */
+    List<Event> ofNodes(List<String> nodes, List<String> mayStop) {
         List<Event> events = new ArrayList<>();
         // A continued run keeps the stops of its prefix, and more would exceed the plan.
-        int[] stops = start == 0 && end > 0 ? draws.stops(nodes.size(), (int) Math.min(end, Integer.MAX_VALUE - 1), chance) : null;
+        int[] stops = start == 0 && end > 0 ? draws.stops(mayStop.size(), (int) Math.min(end, Integer.MAX_VALUE - 1), chance) : null;
         for (int i = 0; i < nodes.size(); i++) {
             List<String> node = List.of(nodes.get(i));
-            repeat(events, end, () -> draws.untilCrash(chance), time -> new Event(Kind.CRASH, node, time, draws.downtime(chance)));
-            repeat(events, end, () -> requestRate > 0 ? chance.waiting(nodes.size() / requestRate) : FaultDraws.NEVER,
+            repeat(events, () -> draws.untilCrash(chance), time -> new Event(Kind.CRASH, node, time, draws.downtime(chance)));
+            repeat(events, () -> requestRate > 0 ? chance.waiting(nodes.size() / requestRate) : FaultDraws.NEVER,
                     time -> new Event(Kind.REQUEST, node, time, 0));
-            if (stops != null && stops[i] != FaultDraws.NEVER) {
-                events.add(new Event(Kind.CRASH, node, stops[i], end));
+            int stop = stops == null || !mayStop.containsAll(node) ? FaultDraws.NEVER : stops[mayStop.indexOf(nodes.get(i))];
+            if (stop != FaultDraws.NEVER) {
+                events.add(new Event(Kind.CRASH, node, stop, end));
             }
         }
-        repeat(events, end, () -> draws.untilPartition(nodes.size(), chance), time -> {
+        repeat(events, () -> draws.untilPartition(nodes.size(), chance), time -> {
             boolean[] sides = draws.sides(nodes.size(), chance);
             return new Event(Kind.PARTITION, IntStream.range(0, sides.length).filter(i -> sides[i]).mapToObj(nodes::get).toList(), time,
                     draws.healing(chance));
@@ -49,7 +51,7 @@ record RandomFaults(FaultDraws draws, double requestRate, int lateness, double s
         return events;
     }
 
-    private void repeat(List<Event> events, long end, LongSupplier pause, LongFunction<Event> at) {
+    private void repeat(List<Event> events, LongSupplier pause, LongFunction<Event> at) {
         long time = start;
         for (long wait = pause.getAsLong(); wait != FaultDraws.NEVER && time + wait <= end; wait = pause.getAsLong()) {
             Event event = at.apply(time + wait);
@@ -64,7 +66,7 @@ record RandomFaults(FaultDraws draws, double requestRate, int lateness, double s
      * @param first whether it is the first on its link at this time, whose delay follows from the schedule's seed
      */
     List<Event> ofMessage(List<String> link, long time, boolean first) {
-        if (time < start || draws.plan().equals(FaultPlan.NONE)) {
+        if (time < start || time > end || draws.plan().equals(FaultPlan.NONE)) {
             return List.of();
         }
         List<Integer> delays = draws.delays(chance);
@@ -84,7 +86,7 @@ record RandomFaults(FaultDraws draws, double requestRate, int lateness, double s
 
     /** Returns the crash of a node that has just sent a message, if there is one. */
     Optional<Event> afterSend(String node, long time) {
-        return time >= start && chance.happens(sendCrash)
+        return time >= start && time <= end && chance.happens(sendCrash)
                 ? Optional.of(new Event(Kind.CRASH, List.of(node), time, draws.downtime(chance))) : Optional.empty();
     }
 }

@@ -1,13 +1,16 @@
 package dev.synod.junit.simulation;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that determines a run. {@link #parse} reads what {@link #toString} writes, such as
@@ -20,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 public record Schedule(long seed, long end, List<Event> events) {
     private static final Pattern HEAD = Pattern.compile("\\s*seed=(-?\\d{1,19})\\s+end=(\\d{1,18})(.*)", Pattern.DOTALL);
     private static final Pattern EVENT = Pattern.compile(
-            "(crash|partition|request|lose|duplicate|delay)\\(([^()]+)\\)@(\\d{1,18})(?:\\+(\\d{1,18}))?");
+            "(crash|partition|request|lose|duplicate|delay|cut|hold|deaf|mute|healthy)\\(([^()]+)\\)@(\\d{1,18})(?:\\+(\\d{1,18}))?");
     private static final Pattern SEND = Pattern.compile("[1-9]\\d{0,8}");
 
     /** What the environment does. */
@@ -49,7 +52,9 @@ public record Schedule(long seed, long end, List<Event> events) {
      *
      * @param nodes the nodes that it concerns. A number may follow them, which counts sends in that millisecond from 1:
      *              {@code lose(a,b,2)} concerns only the second message from a to b, and {@code crash(a,2)} falls
-     *              directly after the second message from a to anyone
+     *              directly after the second message from a to anyone. The events {@code cut}, {@code hold}, {@code deaf},
+     *              {@code mute} and {@code healthy}, which {@link Schedule#parse} creates, have the kind
+     *              {@link Kind#PARTITION}, and their name follows the nodes in parentheses
      */
     public record Event(Kind kind, List<String> nodes, long time, long duration) {
         /** Checks the number of nodes. */
@@ -63,14 +68,31 @@ public record Schedule(long seed, long end, List<Event> events) {
             }
         }
 
-        /** Returns the nodes without the number of a send. */
+        static Event of(LastingEvent lasting, List<String> nodes, long time, long duration) {
+            Event event = new Event(Kind.PARTITION, lasting.marked(nodes), time, duration);
+            if (!lasting.takes(nodes) || duration < 1) {
+                throw new IllegalArgumentException("Expected distinct nodes and a duration, as in " + lasting.word()
+                        + (lasting.takes(List.of("a", "b")) ? "(a,b)" : "(a)") + "@300+500; found \"" + event + "\".");
+            }
+            return event;
+        }
+
+        /** Returns what it is, if its kind does not say so; otherwise null. */
+        @Nullable LastingEvent lasting() {
+            return kind == Kind.PARTITION ? LastingEvent.markedIn(nodes) : null;
+        }
+
+        /** Returns the nodes without the number of a send, or a mark. */
         List<String> names() {
+            if (lasting() != null) {
+                return nodes.subList(0, nodes.size() - 1);
+            }
             return kind == Kind.PARTITION ? nodes : nodes.subList(0, kind.isOfLink() ? 2 : 1);
         }
 
         /** Returns the number of the send that it concerns; zero if it has none. */
         int send() {
-            return names().size() == nodes.size() ? 0 : Integer.parseInt(nodes.get(nodes.size() - 1));
+            return kind == Kind.PARTITION || names().size() == nodes.size() ? 0 : Integer.parseInt(nodes.get(nodes.size() - 1));
         }
 
         /** Returns this for one send only, or with zero for none in particular. */
@@ -84,7 +106,9 @@ public record Schedule(long seed, long end, List<Event> events) {
 
         @Override
         public String toString() {
-            return kind.name().toLowerCase(Locale.ROOT) + "(" + String.join(",", nodes) + ")@" + time
+            LastingEvent lasting = lasting();
+            String word = lasting == null ? kind.name().toLowerCase(Locale.ROOT) : lasting.word();
+            return word + "(" + String.join(",", lasting == null ? nodes : names()) + ")@" + time
                     + (duration == 0 ? "" : "+" + duration);
         }
     }
@@ -109,13 +133,39 @@ public record Schedule(long seed, long end, List<Event> events) {
         for (String word : head.group(3).isBlank() ? new String[0] : head.group(3).strip().split("\\s+")) {
             Matcher event = EVENT.matcher(word);
             if (!event.matches()) {
-                throw new IllegalArgumentException("Expected crash, partition, request, lose, duplicate or delay, as in "
-                        + "crash(a)@300+500; found \"" + word + "\".");
+                throw new IllegalArgumentException("Expected crash, partition, request, lose, duplicate, delay, cut, hold, deaf, "
+                        + "mute or healthy, as in crash(a)@300+500; found \"" + word + "\".");
             }
-            events.add(new Event(Kind.valueOf(event.group(1).toUpperCase(Locale.ROOT)), List.of(event.group(2).split(",")),
-                    Long.parseLong(event.group(3)), event.group(4) == null ? 0 : Long.parseLong(event.group(4))));
+            List<String> nodes = List.of(event.group(2).split(","));
+            long time = Long.parseLong(event.group(3));
+            long duration = event.group(4) == null ? 0 : Long.parseLong(event.group(4));
+            LastingEvent lasting = LastingEvent.named(event.group(1));
+            events.add(lasting != null ? Event.of(lasting, nodes, time, duration)
+                    : new Event(Kind.valueOf(event.group(1).toUpperCase(Locale.ROOT)), nodes, time, duration));
         }
-        return new Schedule(Long.parseLong(head.group(1)), Long.parseLong(head.group(2)), events);
+        long end = Long.parseLong(head.group(2));
+        List<Event> healthy = events.stream().filter(event -> event.lasting() == LastingEvent.HEALTHY).toList();
+        if (healthy.size() > 1 || healthy.stream().anyMatch(event -> event.time() > end)) {
+            throw new IllegalArgumentException("Expected at most one event healthy, no later than end=" + end + "; found " + healthy + ".");
+        }
+        return new Schedule(Long.parseLong(head.group(1)), end, events);
+    }
+
+    /** Returns the event from which progress is demanded. */
+    Optional<Event> healthy() {
+        return events.stream().filter(event -> event.lasting() == LastingEvent.HEALTHY).findFirst();
+    }
+
+    /** Returns the prefix before that event. */
+    Schedule beforeHealthy() {
+        return healthy().map(event -> new Schedule(seed, event.time() - 1, events)).orElse(this);
+    }
+
+    static long milliseconds(Duration time) {
+        if (time.toMillis() < 1 || time.toMillis() >= Integer.MAX_VALUE) {
+            throw new IllegalArgumentException("Expected a time from one millisecond to 24 days; found " + time + ".");
+        }
+        return time.toMillis();
     }
 
     @Override

@@ -22,8 +22,11 @@ import dev.synod.runtime.system.NetworkKind;
 import dev.synod.tlc.Words;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Tracer;
+import dev.synod.trace.TracerWatch;
+import dev.synod.trace.Value;
 import dev.synod.trace.reader.TraceReader;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -59,6 +62,8 @@ public final class SimulationTest<M> implements AutoCloseable {
     private double requestRate;
     private int lateness;
     private double sendCrash;
+    private OneWayFaults oneWay = OneWayFaults.NONE;
+    private @Nullable ProgressOptions progress;
     private boolean steered;
     private Set<String> unseen = Set.of();
 
@@ -137,23 +142,61 @@ public final class SimulationTest<M> implements AutoCloseable {
         return this;
     }
 
-    /** Sets the virtual time of a run; ten seconds by default. */
+    /**
+     * Cuts or holds one direction of some links from time to time. A cut loses messages; a hold delivers them when it ends.
+     *
+     * @param mean    the mean time between two such faults
+     * @param longest the longest duration of one
+     */
+    public SimulationTest<M> cutsAndHolds(Duration mean, Duration longest) {
+        oneWay = new OneWayFaults(Schedule.milliseconds(mean), (int) Schedule.milliseconds(longest));
+        return this;
+    }
+
+    /**
+     * Sets {@link #faults}, {@link #crashAfterSend}, {@link #lateDuplicates} and {@link #cutsAndHolds} to values that suit
+     * time-outs of up to about 200 ms. Later calls replace them.
+     */
+    public SimulationTest<M> typicalFaults() {
+        return faults(FaultPlan.parse("loss=0.1,duplication=0.05,delay=1..30,crash=0.001,partition=0.001")).crashAfterSend(0.005)
+                .lateDuplicates(Duration.ofMillis(500)).cutsAndHolds(Duration.ofMillis(500), Duration.ofMillis(300));
+    }
+
+    /**
+     * Demands progress after the faults. A random majority is then healthy and gets new requests, while each other node stays down,
+     * deaf or mute. Each healthy node must execute one of these requests. The adapter shows that by the steps {@code Request(c)} and
+     * {@code Execute(a, c)}, or by {@link Host#executed}.
+     */
+    public SimulationTest<M> progress() {
+        return progress(ProgressOptions.DEFAULT);
+    }
+
+    /** Demands {@link #progress()} under other conditions. */
+    public SimulationTest<M> progress(ProgressOptions options) {
+        progress = options.forNodes(nodes, learners());
+        return this;
+    }
+
+    /** A description shows its constants only in a trace. */
+    private List<String> learners() {
+        ByteArrayOutputStream empty = new ByteArrayOutputStream();
+        TracerWatch.unwatched(() -> description.to(empty)).close();
+        try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(empty.toByteArray()), TRACE)) {
+            return reader.header().constants().get("Learner") instanceof Value.SetOf set
+                    ? nodes.stream().filter(node -> set.elements().contains(new Value.Str(node))).toList() : List.of();
+        }
+    }
+
+    /** Sets the virtual time of a run, without the wait for progress; ten seconds by default. */
     public SimulationTest<M> duration(Duration time) {
-        duration = milliseconds(time);
+        duration = Schedule.milliseconds(time);
         return this;
     }
 
     /** Sends clients' requests to random nodes, with this mean interval. */
     public SimulationTest<M> requestsEvery(Duration mean) {
-        requestRate = 1.0 / milliseconds(mean);
+        requestRate = 1.0 / Schedule.milliseconds(mean);
         return this;
-    }
-
-    private static long milliseconds(Duration time) {
-        if (time.toMillis() < 1 || time.toMillis() >= Integer.MAX_VALUE) {
-            throw new IllegalArgumentException("Expected a time from one millisecond to 24 days; found " + time + ".");
-        }
-        return time.toMillis();
     }
 
     /**
@@ -171,7 +214,7 @@ public final class SimulationTest<M> implements AutoCloseable {
 
     /** Delays half of the duplicates by up to this time, in place of the fault plan's delay, so that they can outlive a crash. */
     public SimulationTest<M> lateDuplicates(Duration longest) {
-        lateness = (int) milliseconds(longest);
+        lateness = (int) Schedule.milliseconds(longest);
         return this;
     }
 
@@ -191,7 +234,7 @@ public final class SimulationTest<M> implements AutoCloseable {
     }
 
     /**
-     * Makes runs with consecutive seeds.
+     * Makes runs with consecutive seeds, and prints the result if it has left out progress or crashes after sends.
      *
      * @throws AssertionFailedError with a shrunk schedule if a run fails, or if some action never occurs
      */
@@ -213,8 +256,12 @@ public final class SimulationTest<M> implements AutoCloseable {
             throw new AssertionFailedError("No run takes " + String.join(", ", never) + " (" + result
                     + "). Add faults, requests or runs, or list the actions in unseen.");
         }
+        String limits = progress == null ? "; progress was not checked (see progress)" : "";
         if (sendCrash == 0 && faults.plan().crash() > 0) {
-            System.out.println(result + "; not simulated: a crash directly after a send (see crashAfterSend)");
+            limits = "; not simulated: a crash directly after a send (see crashAfterSend)" + limits;
+        }
+        if (!limits.isEmpty()) {
+            System.out.println(result + limits);
         }
         return result;
     }
@@ -246,16 +293,12 @@ public final class SimulationTest<M> implements AutoCloseable {
         Coverage coverage = null;
         long steps = 0;
         for (int i = 0; i < runs; i++) {
-            Chance chance = new Chance(seed + i);
             Schedule prefix = steered && i % 2 == 1 ? steering.prefix().orElse(null) : null;
-            Run run = simulate(prefix == null ? new Schedule(seed + i, duration, List.of())
-                    : new Schedule(prefix.seed(), prefix.end() + duration, prefix.events()),
-                    new RandomFaults(faults, requestRate, lateness, sendCrash, chance.split("faults"),
-                            prefix == null ? 0 : prefix.end() + 1));
+            Run run = randomRun(seed + i, prefix);
             Judged judged = judge(run);
             steps += judged.replay().events();
             // Faults may keep a run from taking any step. That fails the search only if no run takes one.
-            boolean excused = judged.replay().saysNothing() && run.thrown() == null && (steps > 0 || i + 1 < runs);
+            boolean excused = judged.replay().saysNothing() && run.thrown() == null && run.stall() == null && (steps > 0 || i + 1 < runs);
             Optional<Finding> finding = difference(run).or(() -> Optional.ofNullable(excused ? null : judged.finding()));
             if (finding.isPresent()) {
                 return new Result(seed, i + 1, steps, coverage, finding);
@@ -263,13 +306,30 @@ public final class SimulationTest<M> implements AutoCloseable {
                 continue;
             }
             Coverage taken = Objects.requireNonNull(judged.replay().coverage());
-            steering.add(run.schedule(), taken, prefix == null);
+            steering.add(run.schedule().beforeHealthy(), taken, prefix == null);
             coverage = coverage == null ? taken : coverage.plus(taken);
         }
         return new Result(seed, runs, steps, coverage, Optional.empty());
     }
 
-    /** Removes events from a schedule for as long as its run fails for the same reason, in at most 500 runs. */
+    private Run randomRun(long seed, @Nullable Schedule prefix) {
+        Chance chance = new Chance(seed);
+        long start = prefix == null ? 0 : prefix.end() + 1;
+        long end = prefix == null ? duration : prefix.end() + duration;
+        RandomFaults random = new RandomFaults(faults, requestRate, lateness, sendCrash, chance.split("faults"), start,
+                progress == null ? end : end - 1);
+        List<Event> events = new ArrayList<>(prefix == null ? List.of() : prefix.events());
+        events.addAll(oneWay.draw(nodes, start, end, chance.split("(one way)")));
+        if (progress != null) {
+            events.addAll(progress.draw(nodes, faults.plan().stops(), end, duration, chance.split("(healthy)")));
+        }
+        return simulate(new Schedule(prefix == null ? seed : prefix.seed(), end, events), random);
+    }
+
+    /**
+     * Removes events from a schedule for as long as its run fails for the same reason, in at most 500 runs. The conditions under which
+     * progress is demanded stay as they are.
+     */
     public Finding shrink(Finding finding) {
         if (finding.reason().equals(Finding.NONDETERMINISTIC) || finding.reason().equals(Finding.UNDECIDED)) {
             return finding;
@@ -279,12 +339,14 @@ public final class SimulationTest<M> implements AutoCloseable {
         for (int block = finding.schedule().events().size(); block > 0 && attempts < MAX_SHRINKS;) {
             Finding before = smallest;
             // Late events go first, because removing them leaves the earlier part of the run as it is.
-            for (int to = smallest.schedule().events().size(); to > 0 && attempts++ < MAX_SHRINKS;
-                    to = Math.min(to - block, smallest.schedule().events().size())) {
+            for (int to = smallest.schedule().beforeHealthy().events().size(); to > 0 && attempts++ < MAX_SHRINKS;
+                    to = Math.min(to - block, smallest.schedule().beforeHealthy().events().size())) {
                 List<Event> rest = new ArrayList<>(smallest.schedule().events());
                 rest.subList(Math.max(0, to - block), to).clear();
                 Schedule shorter = new Schedule(finding.schedule().seed(), finding.schedule().end(), rest);
-                Finding found = judge(simulate(shorter, RandomFaults.none())).finding();
+                Run run = simulate(shorter, RandomFaults.none());
+                // A stall shows without validating its long trace. That of the result is validated below.
+                Finding found = finding.reason().equals(Finding.NO_PROGRESS) ? stall(run) : judge(run).finding();
                 smallest = found != null && found.reason().equals(finding.reason()) ? found : smallest;
             }
             block = block > 1 ? (block + 1) / 2 : smallest.equals(before) ? 0 : 1;
@@ -293,7 +355,12 @@ public final class SimulationTest<M> implements AutoCloseable {
     }
 
     private Run simulate(Schedule schedule, RandomFaults random) {
-        return new Simulator<>(new Simulator.Setup<>(description, nodes, factory, faults, network), schedule, random).run();
+        ProgressOptions options = Objects.requireNonNullElse(progress, ProgressOptions.DEFAULT);
+        return new Simulator<>(new Simulator.Setup<>(description, nodes, factory, faults, network, options), schedule, random).run();
+    }
+
+    private static @Nullable Finding stall(Run run) {
+        return run.stall() == null ? null : new Finding(Finding.NO_PROGRESS, run.schedule(), run.stall(), run.trace(), null);
     }
 
     private Optional<Finding> difference(Run run) {
@@ -327,6 +394,8 @@ public final class SimulationTest<M> implements AutoCloseable {
             reason = violated.violations().get(0).property() + " is violated";
         } else if (thrown != null) {
             return new Judged(result, new Finding(thrown.getClass().getName(), schedule, "  threw     " + thrown, run.trace(), thrown));
+        } else if (run.stall() != null && result.verdict().exitCode() == 0) {
+            return new Judged(result, stall(run));
         } else if (result.exitCode() != 0 || !result.complete()) {
             reason = Finding.UNDECIDED;
         } else {

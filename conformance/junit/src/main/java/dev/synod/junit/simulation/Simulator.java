@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -31,10 +32,12 @@ import org.jspecify.annotations.Nullable;
 final class Simulator<M> {
     private static final Instant EPOCH = Instant.parse("2000-01-01T00:00:00Z");
     private static final long MAX_TASKS = 10_000_000;
+    /** The milliseconds for a node to answer a request by itself, through a few tasks of its executor. */
+    private static final long LOCAL_ANSWER = 10;
 
     /** The system under test, and what the network guarantees. */
     record Setup<M>(Tracer.Description trace, List<String> nodes, Function<Host<M>, ? extends SimulatedNode<M>> factory,
-            FaultDraws draws, NetworkKind network) {
+            FaultDraws draws, NetworkKind network, ProgressOptions progress) {
     }
 
     /**
@@ -43,8 +46,9 @@ final class Simulator<M> {
      * @param schedule repeats it without drawing anything
      * @param times    the time of each step of the trace
      * @param thrown   what ended it early
+     * @param stall    the diagnostic, if it had to make progress and did not
      */
-    record Run(Schedule schedule, String trace, List<Long> times, @Nullable Throwable thrown) {
+    record Run(Schedule schedule, String trace, List<Long> times, @Nullable Throwable thrown, @Nullable String stall) {
     }
 
     private record Task(long time, long number, Runnable work) {
@@ -67,12 +71,18 @@ final class Simulator<M> {
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private final List<Event> happened = new ArrayList<>();
     private final List<Event> partitions = new ArrayList<>();
+    private final List<Event> oneWay;
+    /** Null if the schedule demands no progress. */
+    private final @Nullable HealthyPhase phase;
+    private final long healthyFrom;
+    private final long latest;
     private final SendFaults sendFaults;
     private final Deliveries deliveries;
     private final List<Long> times = new ArrayList<>();
     private final ByteArrayOutputStream trace = new ByteArrayOutputStream();
     private final Tracer tracer;
     private volatile @Nullable RuntimeException misuse;
+    private long end;
     private long now;
     private long tasks;
     private int requests;
@@ -85,7 +95,13 @@ final class Simulator<M> {
         }
         this.setup = setup;
         this.given = given;
+        this.end = given.end();
         this.random = random;
+        Event healthy = given.healthy().orElse(null);
+        this.phase = healthy == null ? null : new HealthyPhase(healthy, setup.progress(), () -> askOutsiders(healthy));
+        this.healthyFrom = healthy == null ? Long.MAX_VALUE : healthy.time();
+        this.latest = healthy == null ? given.end() : Math.max(given.end(), healthy.time() + healthy.duration());
+        this.oneWay = given.events().stream().filter(event -> event.lasting() != null).toList();
         this.sendFaults = new SendFaults(random, happened);
         this.deliveries = new Deliveries(setup.network(), setup.nodes().size());
         this.tracer = TracerWatch.unwatched(() -> setup.trace().to(trace));
@@ -100,9 +116,9 @@ final class Simulator<M> {
             nodes.values().forEach(Node::boot);
             List<Event> events = new ArrayList<>(given.events());
             events.removeIf(SendFaults::awaitsSend);
-            events.addAll(random.ofNodes(setup.nodes(), given.end()));
+            events.addAll(random.ofNodes(setup.nodes(), mayStop()));
             events.forEach(this::plan);
-            while (!queue.isEmpty() && queue.element().time() <= given.end() && misuse == null) {
+            while (!queue.isEmpty() && goesOnAt(queue.element().time()) && misuse == null) {
                 Task task = queue.remove();
                 now = task.time();
                 task.work().run();
@@ -111,8 +127,32 @@ final class Simulator<M> {
             thrown = e;
         }
         List<Event> events = happened.stream().map(sendFaults::shortened).toList();
+        Throwable failure = misuse != null ? misuse : thrown;
         return new Run(new Schedule(given.seed(), thrown == null ? given.end() : now, events), trace.toString(StandardCharsets.UTF_8),
-                times, misuse != null ? misuse : thrown);
+                times, failure, phase == null || failure != null ? null : phase.stall(setup.nodes(), given, requests));
+    }
+
+    private boolean goesOnAt(long time) {
+        return time <= end || (phase != null && phase.waitsAt(time));
+    }
+
+    /** Once the quorum has moved on, a deposed leader outside it may answer a read from its old state. So each outsider gets a request. */
+    private void askOutsiders(Event healthy) {
+        end = Math.max(end, Math.min(now + LOCAL_ANSWER, latest));
+        setup.nodes().stream().filter(name -> !healthy.names().contains(name))
+                .forEach(name -> at(now + 1, () -> perform(new Event(Kind.REQUEST, List.of(name), now, 0))));
+    }
+
+    /** A node that stops for ever must be one that stays down after the faults. */
+    private List<String> mayStop() {
+        return phase == null ? setup.nodes() : given.events().stream()
+                .filter(event -> event.kind() == Kind.CRASH && event.time() == healthyFrom).map(event -> event.names().get(0)).toList();
+    }
+
+    /** Returns when a fault ends. The healthy phase ends all that began before it. */
+    private long endOf(Event fault) {
+        long planned = fault.time() + fault.duration();
+        return fault.time() < healthyFrom ? Math.min(planned, healthyFrom) : planned;
     }
 
     private void at(long time, Runnable work) {
@@ -131,22 +171,45 @@ final class Simulator<M> {
 
     private void plan(Event event) {
         at(event.time(), () -> {
-            Node node = Objects.requireNonNull(nodes.get(event.nodes().get(0)));
             happened.add(event);
-            if (event.kind() == Kind.PARTITION) {
-                partitions.add(event);
-                at(now + event.duration(), () -> partitions.remove(event));
-            } else if (event.kind() == Kind.CRASH) {
-                node.crash(event.duration());
-            } else if (node.outages == 0) {
-                node.handle(() -> node.adapter().request(++requests));
-            }
+            perform(event);
         });
     }
 
-    private void transmit(Node from, Node to, M message) {
+    private void perform(Event event) {
+        Node node = Objects.requireNonNull(nodes.get(event.nodes().get(0)));
+        if (event.lasting() == LastingEvent.HEALTHY) {
+            Objects.requireNonNull(phase).begin(requests, new Chance(given.seed()).split("(requests)"))
+                    .forEach(request -> at(request.time(), () -> perform(request)));
+        } else if (event.kind() == Kind.PARTITION && event.lasting() == null) {
+            partitions.add(event);
+            at(endOf(event), () -> partitions.remove(event));
+        } else if (event.kind() == Kind.CRASH) {
+            node.crash(endOf(event));
+        } else if (event.kind() == Kind.REQUEST && node.outages == 0) {
+            node.handle(() -> node.adapter().request(++requests));
+        }
+    }
+
+    /** Returns when a message that is sent now leaves; empty if its direction is cut. */
+    private OptionalLong departure(String from, String to) {
+        long time = now;
+        for (Event fault : oneWay) {
+            if (fault.time() <= now && now < endOf(fault) && Objects.requireNonNull(fault.lasting()).affects(fault.names(), from, to)) {
+                if (fault.lasting() != LastingEvent.HOLD) {
+                    return OptionalLong.empty();
+                }
+                time = Math.max(time, endOf(fault));
+            }
+        }
+        return OptionalLong.of(time);
+    }
+
+    private void transmit(Node from, Node to, M message, long departure) {
         List<String> link = List.of(from.name, to.name);
-        long usualDelay = setup.draws().delay(new Chance(given.seed()).split(link + "@" + now));
+        Chance chance = new Chance(given.seed()).split(link + "@" + now);
+        long planned = setup.draws().delay(chance);
+        long usualDelay = now < healthyFrom ? planned : setup.progress().delay(planned, chance);
         List<Event> faults = sendFaults.ofMessage(link, now, usualDelay);
         Runnable delivery = () -> {
             if (to.outages == 0 && partitions.stream().allMatch(cut -> cut.nodes().contains(from.name) == cut.nodes().contains(to.name))) {
@@ -155,9 +218,10 @@ final class Simulator<M> {
         };
         if (faults.stream().noneMatch(fault -> fault.kind() == Kind.LOSE)) {
             long delay = faults.stream().filter(fault -> fault.kind() == Kind.DELAY).map(Event::duration).findFirst().orElse(usualDelay);
-            at(now + Math.max(1, delay), deliveries.send(setup.nodes().indexOf(from.name), setup.nodes().indexOf(to.name), delivery));
+            at(departure + Math.max(1, delay), deliveries.send(setup.nodes().indexOf(from.name), setup.nodes().indexOf(to.name), delivery));
         }
-        faults.stream().filter(fault -> fault.kind() == Kind.DUPLICATE).forEach(fault -> at(now + Math.max(1, fault.duration()), delivery));
+        faults.stream().filter(fault -> fault.kind() == Kind.DUPLICATE)
+                .forEach(fault -> at(departure + Math.max(1, fault.duration()), delivery));
     }
 
     private final class Node implements Host<M> {
@@ -199,10 +263,10 @@ final class Simulator<M> {
             }
         }
 
-        void crash(long downtime) {
+        void crash(long until) {
             crashes++;
             outages++;
-            at(now + downtime, this::recover);
+            at(until, this::recover);
         }
 
         void recover() {
@@ -238,11 +302,14 @@ final class Simulator<M> {
             if (halted) {
                 throw new Crash();
             }
-            transmit(this, receiver, message);
+            if (phase != null) {
+                phase.sent(name, now, to, message);
+            }
+            departure(name, to).ifPresent(time -> transmit(this, receiver, message, time));
             // Only a handler can be interrupted, and not the adapter's constructor.
             Event crash = handling ? sendFaults.crashAfter(name, now).orElse(null) : null;
             if (crash != null) {
-                crash(crash.duration());
+                crash(endOf(crash));
                 halted = true;
                 throw new Crash();
             }
@@ -255,7 +322,7 @@ final class Simulator<M> {
                 return;
             }
             int incarnation = crashes;
-            at(now + Math.max(1, Math.min(unit.toMillis(delay), given.end() + 1)), () -> {
+            at(now + Math.max(1, Math.min(unit.toMillis(delay), latest + 1)), () -> {
                 if (incarnation == crashes) {
                     handle(task);
                 }
@@ -277,7 +344,16 @@ final class Simulator<M> {
         public Tracer.Step step(String action) {
             requireOwnThread();
             times.add(now);
-            return tracer.step(action).at(name);
+            Tracer.Step step = tracer.step(action).at(name);
+            return phase == null ? step : step.whenLogged(arguments -> phase.logged(name, now, action, arguments));
+        }
+
+        @Override
+        public void executed(int request) {
+            requireOwnThread();
+            if (phase != null) {
+                phase.executed(name, request);
+            }
         }
     }
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,11 +33,15 @@ class OwnPaxosPageTest {
             Pattern.compile("(?ms)^`src/\\w+/java/(\\w+\\.java)`\\R\\R```java\\R(.*?)^```$");
     private static final String VOTE = "disk.votes.put(m.slot(), new Vote(m.ballot(), m.value()));";
     private static final String REPLY = "network.accept(from, new Accepted(m.ballot(), m.slot(), m.value()));";
+    private static final String PROPOSE = "broadcast(new Propose(ballot, nextSlot++, command));";
+    private static final String SUBMIT = "replica.submit(value);";
+    private static final String RETRY = "host.schedule(() -> { if (pending.contains(value)) { " + SUBMIT
+            + " } }, 150, java.util.concurrent.TimeUnit.MILLISECONDS); " + SUBMIT;
 
     @TempDir
     Path folder;
 
-    /** A change of the replica, the rule that must reject it, and the deciding value that the diagnostic must show. */
+    /** A change of a listing, the rule that must reject it, and the deciding value that the diagnostic must show. */
     record Bug(String name, String correct, String wrong, String rule, String shows) {
         @Override
         public String toString() {
@@ -67,6 +72,11 @@ class OwnPaxosPageTest {
                         "ValueIsChosen", missingVote),
                 new Bug("uses a slot twice", "nextSlot++, command", "nextSlot, command",
                         "OneValueInABallot", otherValue),
+                new Bug("proposes a command twice", PROPOSE, PROPOSE + PROPOSE, "RunsOnce", "in order since event"),
+                new Bug("retries without a filter", SUBMIT, RETRY, "RunsOnce", "in order since event"),
+                new Bug("replies at once", SUBMIT, SUBMIT + "host.step(\"Reply\").arg(\"c\", value).log();",
+                        "WasExecuted", "Reply"),
+                new Bug("invents a command", ": \"no-op\"", ": \"c0\"", "WasRequested", "c0"),
                 new Bug("applies out of order", "decided.put(m.slot(), m.value());",
                         "decided.put(m.slot(), m.value()); nextToApply = Math.max(nextToApply, m.slot());",
                         "AppliesInOrder", "applied\\[(a|\"n.\")\\] = -?\\d+"));
@@ -75,9 +85,8 @@ class OwnPaxosPageTest {
     private void withCluster(int size, UnaryOperator<String> change, Consumer<SimulationTest<?>> use) throws Exception {
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", folder.toString(),
                 "-cp", System.getProperty("java.class.path")));
-        for (MatchResult listing : LISTING.matcher(page()).results().toList()) {
-            String text = listing.group(1).equals("Replica.java") ? change.apply(listing.group(2)) : listing.group(2);
-            arguments.add(Files.writeString(folder.resolve(listing.group(1)), text).toString());
+        for (MatchResult listing : LISTING.matcher(change.apply(page())).results().toList()) {
+            arguments.add(Files.writeString(folder.resolve(listing.group(1)), listing.group(2)).toString());
         }
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
                 .isZero();
@@ -102,7 +111,8 @@ class OwnPaxosPageTest {
     private static UnaryOperator<String> replacing(String correct, String wrong) {
         return source -> {
             assertThat(oneLine(source)).containsOnlyOnce(correct);
-            return oneLine(source).replace(correct, wrong);
+            String anySpacing = Pattern.quote(correct).replace(" ", "\\E\\s+\\Q");
+            return source.replaceFirst(anySpacing, wrong);
         };
     }
 
@@ -129,13 +139,60 @@ class OwnPaxosPageTest {
     void aSeededBugIsRejectedWithItsDecidingValue(Bug bug) throws Exception {
         withCluster(3, replacing(bug.correct(), bug.wrong()), test ->
                 assertThat(test.search(1, 500).finding().orElseThrow().details())
-                        .containsPattern("rule +" + bug.rule() + ": ").containsPattern(bug.shows()));
+                        .containsPattern("rule +(Paxos!)?" + bug.rule() + ": ").containsPattern(bug.shows()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            needs all promises | promises.size() > size / 2       | promises.size() == size
+            needs all votes    | nodes.size() == size / 2 + 1     | nodes.size() == size
+            applies one slot   | decided.containsKey(nextToApply) | nextToApply == 0 && decided.containsKey(0)
+            fills no gaps      | != null; nextSlot++) {           | != null; nextSlot++) { if (!highest.containsKey(nextSlot)) continue;
+            drops commands     | void submit(String command) {    | void submit(String command) { command = "no-op";
+            """)
+    void aReplicaThatStopsIsRejected(String bug, String correct, String wrong) throws Exception {
+        withCluster(3, replacing(correct, wrong), test -> assertThat(test.search(1, 500).finding())
+                .as(bug).map(Finding::reason).contains(Finding.NO_PROGRESS));
+    }
+
+    @Test
+    void theStallOfThePageFailsAsShown() throws Exception {
+        String queue = "waiting.add(command); leads";
+        List<String> shown = shownAfter("## A stall");
+        withCluster(3, replacing(queue, queue.replace(";", "; if (disk.promised.round() > 0) { return; }")), test -> {
+            assertThat(oneLine(catchThrowable(() -> test.check(1, 500)).getMessage())).containsSubsequence(shown);
+            String schedule = shown.get(shown.size() - 1).split("\"")[1];
+            assertThat(catchThrowable(() -> test.check(schedule))).hasMessageStartingWith(Finding.NO_PROGRESS);
+        });
+    }
+
+    @Test
+    void aReadAtADeposedLeaderIsStale() throws Exception {
+        UnaryOperator<String> idle = replacing("void submit(",
+                "boolean idle() { return leads && ballot.equals(disk.promised) && nextToApply >= nextSlot; }"
+                + " void submit(");
+        UnaryOperator<String> local = replacing(SUBMIT, "if (number % 3 == 0 && replica.idle()) {"
+                + " host.step(\"EndRead\").arg(\"r\", value).arg(\"n\", executed).log(); } else " + SUBMIT);
+        withCluster(3, page -> idle.apply(local.apply(page)), test ->
+                assertThat(test.search(1, 500).finding().orElseThrow().details()).contains("ReadIsFresh: "));
+    }
+
+    @Test
+    void retriesPassIfCommandsMayRunAgain() throws Exception {
+        String constant = ".constant(\"FirstSlot\", 0)";
+        UnaryOperator<String> allowed = replacing(constant, constant + ".constant(\"AtLeastOnce\", true)");
+        withCluster(3, page -> allowed.apply(replacing(SUBMIT, RETRY).apply(page)),
+                test -> assertThat(test.search(1, 20).finding()).isEmpty());
+    }
+
+    private static List<String> shownAfter(String heading) throws IOException {
+        return page().lines().dropWhile(line -> !line.equals(heading)).dropWhile(line -> !line.equals("```text"))
+                .skip(1).takeWhile(line -> !line.equals("```")).map(OwnPaxosPageTest::oneLine).toList();
     }
 
     @Test
     void theBugOfThePageFailsAsShownAndOnlyWithCrashesAfterSends() throws Exception {
-        List<String> shown = page().lines().dropWhile(line -> !line.equals("```text")).skip(1)
-                .takeWhile(line -> !line.equals("```")).map(OwnPaxosPageTest::oneLine).toList();
+        List<String> shown = shownAfter("## A bug");
         withCluster(3, replacing(VOTE + " " + REPLY, REPLY + VOTE), test -> {
             assertThat(shown).isNotEmpty();
             assertThat(oneLine(catchThrowable(() -> test.check(1, 500)).getMessage())).containsSubsequence(shown);

@@ -1,0 +1,123 @@
+package dev.synod.junit.simulation;
+
+import dev.synod.junit.simulation.Schedule.Event;
+import dev.synod.junit.simulation.Schedule.Kind;
+import dev.synod.runtime.simulation.Ticks;
+import dev.synod.runtime.system.Chance;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The conditions under which a simulated system must make progress. Each method returns a changed copy. */
+@NullMarked
+public final class ProgressOptions {
+    /** A majority, whose messages take at most 10 ms, and a patience of 15 times the run's duration. */
+    public static final ProgressOptions DEFAULT = new ProgressOptions(0, null, 0, List.of(), List.of());
+
+    private static final int DURATIONS = 15;
+    private static final int LONGEST_LATENCY = 10;
+
+    // Zero and null stand for the defaults, which depend on the test.
+    private final long patience;
+    private final @Nullable Ticks latency;
+    private final int quorum;
+    private final List<String> alwaysHealthy;
+    private final List<String> witnesses;
+
+    private ProgressOptions(long patience, @Nullable Ticks latency, int quorum, List<String> alwaysHealthy,
+            List<String> witnesses) {
+        this.patience = patience;
+        this.latency = latency;
+        this.quorum = quorum;
+        this.alwaysHealthy = alwaysHealthy;
+        this.witnesses = witnesses;
+    }
+
+    /** Sets how long a run waits after the faults before it fails. Its new requests are spread over that time. */
+    public ProgressOptions patience(Duration time) {
+        return new ProgressOptions(Schedule.milliseconds(time), latency, quorum, alwaysHealthy, witnesses);
+    }
+
+    /** Sets how long messages take after the faults. */
+    public ProgressOptions latency(Duration least, Duration most) {
+        Ticks range = new Ticks((int) Schedule.milliseconds(least), (int) Schedule.milliseconds(most));
+        return new ProgressOptions(patience, range, quorum, alwaysHealthy, witnesses);
+    }
+
+    /** Sets how many nodes are drawn to be healthy. */
+    public ProgressOptions quorum(int size) {
+        if (size < 1) {
+            throw new IllegalArgumentException("Expected a quorum of at least one node; found " + size + ".");
+        }
+        return new ProgressOptions(patience, latency, size, alwaysHealthy, witnesses);
+    }
+
+    /**
+     * Names nodes that are healthy besides the quorum, which is drawn from the others. The nodes in the trace's
+     * constant {@code Learner} are so in any case.
+     */
+    public ProgressOptions alwaysHealthy(String... nodes) {
+        return new ProgressOptions(patience, latency, quorum, List.of(nodes), witnesses);
+    }
+
+    /** Names nodes that have no state machine, and so need not execute anything. */
+    public ProgressOptions witnesses(String... nodes) {
+        return new ProgressOptions(patience, latency, quorum, alwaysHealthy, List.of(nodes));
+    }
+
+    /** Returns these options for a system's nodes, some of which are learners. */
+    ProgressOptions forNodes(List<String> nodes, List<String> learners) {
+        List<String> named = Stream.concat(alwaysHealthy.stream(), witnesses.stream()).toList();
+        if (!nodes.containsAll(named)) {
+            throw new IllegalArgumentException("The options name " + named + ", but the nodes are " + nodes + ".");
+        }
+        List<String> always = Stream.concat(alwaysHealthy.stream(), learners.stream()).toList();
+        return new ProgressOptions(patience, latency, quorum, always, witnesses);
+    }
+
+    /** Returns the healthy nodes that must execute a request. */
+    List<String> executors(List<String> healthy) {
+        if (witnesses.containsAll(healthy)) {
+            throw new IllegalArgumentException("The healthy nodes " + healthy + " are all witnesses, so none can show "
+                    + "progress. Name a node that executes requests in alwaysHealthy.");
+        }
+        return healthy.stream().filter(node -> !witnesses.contains(node)).toList();
+    }
+
+    /** Returns the latency of a message after the faults. By default it is never above that of the fault plan. */
+    long delay(long planned, Chance chance) {
+        return latency == null ? Math.min(planned, chance.between(1, LONGEST_LATENCY))
+                : chance.between(latency.least(), latency.most());
+    }
+
+    /**
+     * Draws the healthy nodes, and a lasting fault for each other one.
+     *
+     * @param stops how many nodes the fault plan stops for ever; at least so many stay down
+     */
+    List<Event> draw(List<String> nodes, int stops, long time, long duration, Chance chance) {
+        List<String> voters = chance.shuffled(nodes.stream().filter(node -> !alwaysHealthy.contains(node)).toList());
+        int size = quorum > 0 ? quorum : Math.min(voters.size(), voters.size() / 2 + 1);
+        if (size > voters.size() - stops) {
+            throw new IllegalArgumentException("Progress needs a quorum of " + size + ", but there are " + voters.size()
+                    + " nodes to draw from, and the faults stop " + stops + ". Lower the quorum or the stops.");
+        }
+        List<String> others = voters.subList(size, voters.size());
+        long wait = patience > 0 ? patience : DURATIONS * duration;
+        List<Event> events = new ArrayList<>();
+        List<String> healthy = nodes.stream().filter(node -> !others.contains(node)).toList();
+        events.add(Event.of(LastingEvent.HEALTHY, healthy, time, wait));
+        for (int i = 0; i < others.size(); i++) {
+            List<String> node = List.of(others.get(i));
+            if (i < stops || chance.oneIn(3)) {
+                events.add(new Event(Kind.CRASH, node, time, wait));
+            } else {
+                events.add(Event.of(chance.oneIn(2) ? LastingEvent.DEAF : LastingEvent.MUTE, node, time, wait));
+            }
+        }
+        return events;
+    }
+}
