@@ -122,7 +122,7 @@
     <tests.skipCompile>false</tests.skipCompile>
     <tests.excludedGroups>sweep,deep</tests.excludedGroups>
     <!-- The models that TLC checks besides the main models, which the audit takes, and whether also the failing ones. -->
-    <models.selected>synod/*,paxos/*,multi-paxos/*,voting/*,any-paxos/*,linearizable-map/*</models.selected>
+    <models.selected>synod/*,paxos/*,multi-paxos/*,voting/*,any-paxos/*,any-service/*,linearizable-map/*</models.selected>
     <models.failing>false</models.failing>
     <!-- Whether the audit is the short one, whether it checks only the main models, and its schedules of each algorithm. -->
     <audit.quick>true</audit.quick>

@@ -23,7 +23,7 @@ public final class RuleModules {
     public static final List<String> SPECS = List.of(
             "any-paxos/PaxosRules", "any-paxos/AnyPaxos", "any-paxos/FlexiblePaxos", "any-paxos/PaxosWithLearners",
             "any-paxos/PaxosWithClients", "any-service/ClientRules", "any-service/AnyService",
-            "any-raft/RaftRules", "any-raft/AnyRaft");
+            "any-raft/RaftRules", "any-raft/AnyRaft", "any-raft/RaftWithClients");
 
     private static final List<String> OPTIONAL = List.of("Learner", "AtLeastOnce", "FirstIndex");
     private static final Pattern COMMENT = Pattern.compile("\\\\\\*.*");
