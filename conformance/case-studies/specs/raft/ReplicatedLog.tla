@@ -17,7 +17,6 @@ VARIABLES term,     \* the latest term that each server has seen
           commit    \* the length of the prefix that each server knows to be committed
 
 Min(a, b) == IF a < b THEN a ELSE b
-Max(a, b) == IF a < b THEN b ELSE a
 
 IsQuorum(servers) == 2 * Cardinality(servers) > Cardinality(Server)
 

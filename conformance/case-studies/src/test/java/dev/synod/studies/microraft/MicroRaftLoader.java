@@ -1,6 +1,5 @@
 package dev.synod.studies.microraft;
 
-import dev.synod.junit.simulation.Host;
 import dev.synod.junit.simulation.SimulatedNode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,9 +16,9 @@ final class MicroRaftLoader extends ClassLoader {
     }
 
     @SuppressWarnings("unchecked")
-    SimulatedNode<Object> node(Host<Object> host) {
+    SimulatedNode<Object> node(Class<?> adapter, Object... arguments) {
         try {
-            return (SimulatedNode<Object>) loadClass(MicroRaftNode.class.getName()).getConstructor(Host.class).newInstance(host);
+            return (SimulatedNode<Object>) loadClass(adapter.getName()).getConstructors()[0].newInstance(arguments);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }

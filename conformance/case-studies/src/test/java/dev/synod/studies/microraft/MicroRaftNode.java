@@ -3,31 +3,29 @@ package dev.synod.studies.microraft;
 import dev.synod.junit.simulation.Host;
 import dev.synod.junit.simulation.SimulatedNode;
 import dev.synod.trace.Tracer;
+import io.microraft.QueryPolicy;
 import io.microraft.RaftConfig;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.RaftRole;
 import io.microraft.executor.RaftNodeExecutor;
 import io.microraft.impl.RaftNodeImpl;
-import io.microraft.impl.state.RaftState;
 import io.microraft.model.log.LogEntry;
-import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
-import io.microraft.model.message.PreVoteRequest;
-import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
 import io.microraft.model.message.VoteResponse;
+import io.microraft.statemachine.StateMachine;
 import io.microraft.transport.Transport;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
+import java.util.function.Consumer;
 
-/** Runs a MicroRaft node in the simulator, and logs its steps as actions of Raft.tla. */
-public final class MicroRaftNode implements SimulatedNode<Object>, Transport, RaftNodeExecutor {
+/** Runs a MicroRaft node in the simulator, and logs its steps as actions of RaftWithClients. */
+public class MicroRaftNode implements SimulatedNode<Object>, Transport, RaftNodeExecutor, StateMachine {
+    private static final Integer NO_OP = 0;
+    private static final String READ = "read";
     private static final RaftConfig CONFIG = RaftConfig.newBuilder().setLeaderElectionTimeoutMillis(150).setLeaderHeartbeatPeriodSecs(1)
             .setLeaderHeartbeatTimeoutSecs(1).setAppendEntriesRequestBatchSize(1).setCommitCountToTakeSnapshot(1_000)
             .setMaxPendingLogEntryCount(100).build();
@@ -35,16 +33,17 @@ public final class MicroRaftNode implements SimulatedNode<Object>, Transport, Ra
     private record Endpoint(String getId) implements RaftEndpoint {
     }
 
-    private record Entry(int term, Object command) {
-    }
-
     private final Host<Object> host;
     private final Disk disk = new Disk();
-    private final Map<String, Object> logged = new HashMap<>(Map.of("term", 0, "role", RaftRole.FOLLOWER, "votedFor", Optional.empty(),
-            "log", List.of(), "durable", 0, "commit", 0L));
     private RaftNodeImpl node;
     private RaftMessage arriving;
     private RaftMessage handling;
+    /** The last term that the node has led, and the indexes up to which it has logged Propose and Acknowledge in it. */
+    private int led;
+    private long proposed;
+    private long acknowledged;
+    /** The whole state machine: how many commands it has executed. */
+    private int executed;
 
     public MicroRaftNode(Host<Object> host) {
         this.host = host;
@@ -53,14 +52,16 @@ public final class MicroRaftNode implements SimulatedNode<Object>, Transport, Ra
     @Override
     public void start() {
         RaftNode.RaftNodeBuilder builder = RaftNode.newBuilder().setGroupId("group").setConfig(CONFIG).setStore(disk).setTransport(this)
-                .setExecutor(this).setClock(host.clock()).setRandom(host.random()).setRaftNodeReportListener(report -> logChanges())
-                .setStateMachine(new NoOpStateMachine());
+                .setExecutor(this).setClock(host.clock()).setRandom(host.random()).setStateMachine(this);
         disk.recover().ifPresentOrElse(builder::setRestoredState, () -> builder.setLocalEndpoint(new Endpoint(host.name()))
                 .setInitialGroupMembers(host.nodes().stream().<RaftEndpoint>map(Endpoint::new).toList()));
         boolean restarted = node != null;
         node = (RaftNodeImpl) builder.build();
         if (restarted) {
-            logAll(step("Restart"));
+            RaftEndpoint vote = node.state().votedEndpoint();
+            stepWithLog("Restart", lastIndex()).arg("c", vote == null ? "" : vote.getId()).log();
+            executed = 0;
+            step("Load").arg("n", 0).log();
         }
         node.start();
     }
@@ -74,7 +75,14 @@ public final class MicroRaftNode implements SimulatedNode<Object>, Transport, Ra
 
     @Override
     public void request(int number) {
-        node.replicate(number % 100);
+        if (number % 2 == 1) {
+            host.step("Request").arg("c", number).log();
+            node.replicate(number).thenRun(() -> host.step("Reply").arg("c", number).log());
+        } else {
+            host.step("BeginRead").arg("r", number).log();
+            node.query(READ, QueryPolicy.LINEARIZABLE, Optional.empty(), Optional.empty())
+                    .thenAccept(answer -> host.step("EndRead").arg("r", number).arg("n", answer.getResult()).log());
+        }
     }
 
     @Override
@@ -93,8 +101,13 @@ public final class MicroRaftNode implements SimulatedNode<Object>, Transport, Ra
         host.schedule(() -> {
             handling = cause;
             task.run();
-            logChanges();
+            afterTask(node, cause);
+            logLeader();
         }, delay, unit);
+    }
+
+    /** Lets a test change the node after a task, which may have handled a message. */
+    void afterTask(RaftNodeImpl running, RaftMessage cause) {
     }
 
     @Override
@@ -104,83 +117,79 @@ public final class MicroRaftNode implements SimulatedNode<Object>, Transport, Ra
 
     @Override
     public void send(RaftEndpoint to, RaftMessage message) {
-        if (message instanceof PreVoteRequest) {
-            logAll(step("RequestPreVotes"));
-        } else if (message instanceof AppendEntriesRequest request) {
-            logChanges();
-            long prev = request.getPreviousLogIndex();
-            logAll(step("SendAppend").arg("prev", prev).arg("last", prev + request.getLogEntries().size()));
-        } else if (!(message instanceof VoteRequest)) {
-            logAll(step(message instanceof PreVoteResponse reply ? reply.isGranted() ? "GrantPreVote" : "RefuseVote"
-                    : message instanceof VoteResponse reply ? reply.isGranted() ? "GrantVote" : "RefuseVote"
-                    : message instanceof AppendEntriesSuccessResponse ? "AcceptAppend" : "RejectAppend").arg("m", value(handling)));
+        logLeader();
+        if (message instanceof VoteRequest) {
+            proposed = lastIndex();
+            step("Vote").arg("t", message.getTerm()).arg("c", host.name()).log();
+        } else if (message instanceof VoteResponse reply && reply.isGranted()) {
+            step("Vote").arg("t", reply.getTerm()).arg("c", to.getId()).log();
+        } else if (message instanceof AppendEntriesSuccessResponse reply) {
+            step("Acknowledge").arg("t", handling.getTerm()).arg("i", reply.getLastLogIndex()).log();
         }
         host.send((String) to.getId(), message);
     }
 
-    /** Logs the steps that no sent message reveals. What they leave unexplained is logged with the next step, which then fails. */
-    private void logChanges() {
-        RaftState state = node.state();
-        Map<String, Object> now = variables();
-        if (!now.get("term").equals(logged.get("term"))) {
-            log(state.role() == RaftRole.CANDIDATE ? step("Campaign") : step("UpdateTerm").arg("m", value(handling)), now,
-                    "term", "role", "votedFor");
+    @Override
+    public Object runOperation(long index, Object operation) {
+        if (!operation.equals(READ)) {
+            logLeader();
+            step("Apply").arg("i", index).arg("v", operation).log();
+            if (!operation.equals(NO_OP)) {
+                executed++;
+                step("Execute").arg("c", operation).log();
+            }
         }
-        if (state.role() != logged.get("role")) {
-            log(step(state.role() == RaftRole.LEADER ? "BecomeLeader" : "StepDown"), now, "role");
+        return executed;
+    }
+
+    @Override
+    public Object getNewTermOperation() {
+        return NO_OP;
+    }
+
+    @Override
+    public void takeSnapshot(long index, Consumer<Object> chunks) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void installSnapshot(long index, List<Object> chunks) {
+        throw new UnsupportedOperationException();
+    }
+
+    /** Logs what a leader has done since the last call, because no message reveals it. */
+    private void logLeader() {
+        if (node.state().role() != RaftRole.LEADER) {
+            return;
         }
-        if (!now.get("log").equals(logged.get("log"))) {
-            log(step("Propose").arg("command", state.log().lastLogOrSnapshotEntry().getOperation()), now, "log");
+        if (led != node.state().term()) {
+            led = node.state().term();
+            acknowledged = proposed;
+            stepWithLog("Lead", proposed).log();
         }
-        if (!now.get("durable").equals(logged.get("durable"))) {
-            log(step("Flush"), now, "durable");
+        while (proposed < lastIndex()) {
+            proposed++;
+            host.step("Propose").arg("t", led).arg("i", proposed).arg("v", entry(proposed).getOperation()).log();
         }
-        if (!now.equals(logged)) {
-            logAll(step("Commit").arg("n", state.commitIndex()));
+        if (acknowledged < disk.flushed()) {
+            acknowledged = disk.flushed();
+            step("Acknowledge").arg("t", led).arg("i", acknowledged).log();
         }
     }
 
     private Tracer.Step step(String action) {
-        return host.step(action).arg("s", host.name());
+        return host.step(action).arg("a", host.name());
     }
 
-    private void logAll(Tracer.Step step) {
-        log(step, variables(), "term", "role", "votedFor", "log", "durable", "commit");
+    private Tracer.Step stepWithLog(String action, long last) {
+        return step(action).arg("t", node.state().term()).arg("e", last == 0 ? 0 : entry(last).getTerm()).arg("i", last);
     }
 
-    private void log(Tracer.Step step, Map<String, Object> now, String... names) {
-        for (String name : names) {
-            if (!now.get(name).equals(logged.put(name, now.get(name)))) {
-                step.set(name, now.get(name));
-            }
-        }
-        step.log();
+    private LogEntry entry(long index) {
+        return node.state().log().getLogEntry(index);
     }
 
-    private Map<String, Object> variables() {
-        RaftState state = node.state();
-        List<LogEntry> log = LongStream.rangeClosed(1, state.log().lastLogOrSnapshotIndex()).mapToObj(state.log()::getLogEntry).toList();
-        return Map.of("term", state.term(), "role", state.role(), "commit", state.commitIndex(), "durable", disk.flushed(),
-                "votedFor", Optional.ofNullable(state.votedEndpoint()).map(RaftEndpoint::getId), "log", entries(log));
-    }
-
-    private static List<Entry> entries(List<LogEntry> entries) {
-        return entries.stream().map(entry -> new Entry(entry.getTerm(), entry.getOperation())).toList();
-    }
-
-    /** Translates a received request or refusal. No other message is an argument of an action that MicroRaft takes. */
-    private static Map<String, Object> value(RaftMessage m) {
-        Object from = m.getSender().getId();
-        if (m instanceof AppendEntriesRequest r) {
-            return Map.of("type", "Append", "from", from, "term", m.getTerm(), "prev", r.getPreviousLogIndex(),
-                    "prevTerm", r.getPreviousLogTerm(), "entries", entries(r.getLogEntries()), "commit", r.getCommitIndex());
-        } else if (m instanceof VoteRequest r) {
-            return Map.of("type", "VoteRequest", "from", from, "term", m.getTerm(),
-                    "end", Map.of("term", r.getLastLogTerm(), "index", r.getLastLogIndex()));
-        } else if (m instanceof PreVoteRequest r) {
-            return Map.of("type", "PreVoteRequest", "from", from, "term", m.getTerm(),
-                    "end", Map.of("term", r.getLastLogTerm(), "index", r.getLastLogIndex()));
-        }
-        return Map.of("type", "Refusal", "term", m.getTerm());
+    private long lastIndex() {
+        return node.state().log().lastLogOrSnapshotIndex();
     }
 }

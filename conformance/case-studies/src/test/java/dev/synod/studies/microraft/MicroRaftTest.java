@@ -1,32 +1,34 @@
 package dev.synod.studies.microraft;
 
-import static dev.synod.studies.microraft.MicroRaftCluster.VARIANTS;
+import static dev.synod.studies.microraft.RepairedNode.ADOPTS_TERM;
+import static dev.synod.studies.microraft.RepairedNode.ENDS_PRE_VOTE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.junit.simulation.Finding;
 import dev.synod.junit.simulation.Schedule;
 import dev.synod.junit.simulation.SimulationTest;
-import java.util.HashSet;
-import java.util.Optional;
-import java.util.Set;
+import dev.synod.runtime.simulation.FaultPlan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.function.UnaryOperator;
-import java.util.stream.LongStream;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Simulates MicroRaft with loss, duplication, partitions and restarts, and validates its traces against Raft.tla. */
+/** Simulates MicroRaft with loss, duplication, partitions and restarts, and checks the rules of Raft, its clients and progress. */
 class MicroRaftTest {
-    private static SimulationTest<Object> unchanged(int size, Set<String> variants) {
-        return MicroRaftCluster.of(size, variants, UnaryOperator.identity());
+    private static SimulationTest<Object> unchanged() {
+        return MicroRaftCluster.of(3, UnaryOperator.identity());
     }
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
-    void runsConformAndTakeEveryAction(int size) {
-        try (SimulationTest<Object> test = unchanged(size, VARIANTS)) {
+    void repairedRunsConformAndMakeProgress(int size) {
+        try (SimulationTest<Object> test = MicroRaftCluster.repaired(size, ENDS_PRE_VOTE, ADOPTS_TERM)) {
             System.out.println(size + " nodes, " + test.check(1, 10));
         }
     }
@@ -35,36 +37,42 @@ class MicroRaftTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void manyRunsConform(int size) {
-        try (SimulationTest<Object> test = unchanged(size, VARIANTS)) {
-            System.out.println(size + " nodes, " + test.check(1, Integer.getInteger("synod.runs", 5_000)));
+        try (SimulationTest<Object> test = MicroRaftCluster.repaired(size, ENDS_PRE_VOTE, ADOPTS_TERM)) {
+            System.out.println(size + " nodes, " + test.check(1, Integer.getInteger("synod.runs", 2_500)));
         }
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            FORGETS_THE_VOTE_ON_RESTART  | Restart: votedFor' = [votedFor EXCEPT ![s] = VoteAfterRestart(s)]
-            VOTES_TWICE                  | GrantVote: votedFor[s] \\in {Nil, candidate}
-            VOTES_FOR_AN_OLDER_LOG       | GrantVote: votedFor[s] = m.from \\/ IsUpToDate(m, s)
-            COUNTS_REFUSALS_AS_VOTES     | BecomeLeader: 2 * Cardinality(servers) > Cardinality(Server)
-            ACCEPTS_AN_OLD_LEADER        | AcceptAppend: m.term = term[s]
-            SKIPS_THE_CONSISTENCY_CHECK  | AcceptAppend: m.prev <= Len(log[s])
-            KEEPS_CONFLICTING_ENTRIES    | AcceptAppend: log' = [log EXCEPT ![s] = Merged(s, m)]
-            ACKNOWLEDGES_BEFORE_FLUSHING | AcceptAppend: durable' = [durable EXCEPT ![s] = DurableAfter(s, m)]
-            COMMITS_WHATEVER_IT_RECEIVES | AcceptAppend: commit' = [commit EXCEPT ![s] = CommitAfter(s, m)]
-            COMMITS_AN_EARLIER_TERM      | Commit: log[s][n].term = term[s]
-            COMMITS_WITHOUT_A_QUORUM     | Commit: 2 * Cardinality(servers) > Cardinality(Server)
+    @CsvSource(delimiter = '|', textBlock = """
+            FORGETS_THE_VOTE_ON_RESTART  | DiskKeepsVote
+            VOTES_TWICE                  | OneVoteInATerm
+            VOTES_FOR_AN_OLDER_LOG       | LeaderIsUpToDate
+            COUNTS_REFUSALS_AS_VOTES     | TermIsNew
+            ACCEPTS_AN_OLD_LEADER        | TermRises
+            SKIPS_THE_CONSISTENCY_CHECK  | IsTheCommittedValue
+            KEEPS_CONFLICTING_ENTRIES    | DiskKeepsEntries
+            ACKNOWLEDGES_BEFORE_FLUSHING | DiskKeepsEntries
+            COMMITS_WHATEVER_IT_RECEIVES | IsCommitted
+            COMMITS_AN_EARLIER_TERM      | IsCommitted
+            COMMITS_WITHOUT_A_QUORUM     | IsCommitted
             """)
-    void aSeededBugIsRejectedForItsReason(SeededBug bug, String reason) {
-        try (SimulationTest<Object> test = MicroRaftCluster.of(3, VARIANTS, bug::apply)) {
-            // Some bugs break two rules, and which of them a run breaks first depends on its faults.
-            assertThat(LongStream.rangeClosed(1, 20).mapToObj(seed -> test.search(seed, 1).finding()).flatMap(Optional::stream)
-                    .map(Finding::reason).filter(reason::equals).findFirst()).isPresent();
+    void aSeededBugIsRejectedByItsRule(SeededBug bug, String rule) {
+        try (SimulationTest<Object> test = MicroRaftCluster.of(3, bug::apply)) {
+            assertThat(test.search(1, 30).finding().orElseThrow().details()).contains(rule + ": ");
+        }
+    }
+
+    @Test
+    void withoutASeededBugTheSameRunsAreSafeButOneStalls() {
+        try (SimulationTest<Object> test = unchanged()) {
+            test.check(1, 30);
+            assertThat(test.progress().search(1, 30).finding()).map(Finding::reason).contains(Finding.NO_PROGRESS);
         }
     }
 
     @Test
     void aForgottenVoteShrinksToOneCrash() {
-        try (SimulationTest<Object> test = MicroRaftCluster.of(3, VARIANTS, SeededBug.FORGETS_THE_VOTE_ON_RESTART::apply)) {
+        try (SimulationTest<Object> test = MicroRaftCluster.of(3, SeededBug.FORGETS_THE_VOTE_ON_RESTART::apply)) {
             Finding found = test.search(1, 10).finding().orElseThrow();
 
             assertThat(found.schedule().events()).hasSizeGreaterThan(5);
@@ -72,41 +80,49 @@ class MicroRaftTest {
         }
     }
 
-    @Test
-    void eachVariantIsNeeded() {
-        assertVariant("RetriesWithoutPreVote", "Campaign",
-                "seed=1 end=6372 crash(b)@5085+697 crash(c)@5198+734 partition(a)@5436+2175 crash(b)@5947+781");
-        assertVariant("CountsOldPreVotes", "Campaign",
-                "seed=74 end=2226 duplicate(a,b)@29+2196 lose(b,a)@50 request(a)@195 crash(b)@864+1076 partition(c)@912+1875");
-        assertVariant("LowersCommitIndex", "AcceptAppend", """
-                seed=222 end=5227 partition(b)@1461+1199 crash(a)@1553+755 request(a)@2399 request(a)@2546 crash(b)@3003+633
-                duplicate(a,b)@4382+844 crash(a)@4424+816""");
+    /** Returns the schedule under a heading of the study's page. */
+    private static Schedule schedule(String heading) throws IOException {
+        return Schedule.parse(Files.readAllLines(Path.of("../docs/case-studies.md")).stream()
+                .dropWhile(line -> !line.equals("### " + heading)).dropWhile(line -> !line.startsWith("    seed="))
+                .takeWhile(line -> !line.isBlank()).collect(Collectors.joining()));
     }
 
-    private static void assertVariant(String variant, String action, String schedule) {
-        Set<String> others = new HashSet<>(VARIANTS);
-        others.remove(variant);
-        try (SimulationTest<Object> without = unchanged(3, others); SimulationTest<Object> with = unchanged(3, VARIANTS)) {
-            assertThat(without.run(Schedule.parse(schedule)).orElseThrow().reason()).startsWith(action + ": ");
-            with.check(schedule);
+    @ParameterizedTest
+    @CsvSource({"A stall: a pre-vote that never ends," + ENDS_PRE_VOTE + "," + ADOPTS_TERM,
+        "A stall: refusals from a later term," + ADOPTS_TERM + "," + ENDS_PRE_VOTE})
+    void aStallEndsOnlyWithItsRepair(String heading, String repair, String otherRepair) throws IOException {
+        Schedule schedule = schedule(heading);
+        try (SimulationTest<Object> test = unchanged();
+                SimulationTest<Object> repaired = MicroRaftCluster.repaired(3, repair);
+                SimulationTest<Object> other = MicroRaftCluster.repaired(3, otherRepair)) {
+            assertThat(test.run(schedule)).map(Finding::reason).contains(Finding.NO_PROGRESS);
+            assertThat(other.run(schedule)).map(Finding::reason).contains(Finding.NO_PROGRESS);
+            assertThat(repaired.run(schedule)).isEmpty();
         }
     }
 
-    /** A bug of MicroRaft 0.7: the leader does not compare the term of an acknowledgement with its own. */
     @Test
-    void anAcknowledgementFromAnEarlierTermCommitsAnEntryThatIsThenLost() {
-        try (SimulationTest<Object> test = unchanged(3, VARIANTS)) {
-            Finding found = test.run(Schedule.parse("""
-                    seed=1 end=3000 request(c)@200 lose(c,b)@201 crash(c)@202+10 duplicate(a,c)@222+1030 partition(a)@300+940
-                    lose(c,b)@1232 crash(c)@1254+5000""")).orElseThrow();
+    void aLinearizableQueryIsStale() throws IOException {
+        try (SimulationTest<Object> test = unchanged().faults(FaultPlan.parse("delay=1..10"))) {
+            Finding found = test.run(schedule("A bug: a stale read")).orElseThrow();
 
-            assertThat(found.reason()).isEqualTo("Commit: 2 * Cardinality(servers) > Cardinality(Server)");
-            assertThat(found.details()).contains("Commit(s = \"c\", n = 2)");
-            // c has committed the command 0 at index 2, and a commits the command 1 there.
-            assertThat(found.trace().replaceAll("\\{\"#tup\":|[\"{}]", "")).containsSubsequence(
-                    "action:Propose,args:s:c,command:0,state:log:[term:1,command:0,term:2,command:0]", "action:Commit,args:s:c,n:2",
-                    "action:Propose,args:s:a,command:0,state:log:[term:1,command:0,term:1,command:1,term:3,command:0]",
-                    "action:Commit,args:s:a,n:3");
+            assertThat(found.details()).contains("ReadIsFresh: ", "at c: EndRead(r = 4, n = 0)");
+            assertThat(steps(found)).containsSubsequence("Lead,args:a:b,t:2", "Reply,args:c:3", "BeginRead,args:r:4");
         }
+    }
+
+    @Test
+    void anAcknowledgementFromAnEarlierTermCommitsAnEntryThatIsThenLost() throws IOException {
+        try (SimulationTest<Object> test = unchanged()) {
+            Finding found = test.run(schedule("A bug: acknowledgements from earlier terms")).orElseThrow();
+
+            assertThat(found.details()).contains("IsCommitted: ", "Apply(a = \"c\", i = 2, v = 0)");
+            assertThat(steps(found)).containsSubsequence("Apply,args:a:c,i:2,v:0", "Apply,args:a:a,i:2,v:1");
+            assertThat(test.typicalFaults().search(1_050, 1).finding()).map(Finding::reason).contains(found.reason());
+        }
+    }
+
+    private static String steps(Finding found) {
+        return found.trace().replaceAll("[\"{}]", "");
     }
 }
