@@ -83,6 +83,10 @@ final class ProofJson {
         remarks(proof.rests(), session.warnings(), session.unconfirmed(), session.findings());
     }
 
+    void addCited(CheckedLeaf leaf, ProofSession session) {
+        add(leaf, session, module.withArray("citedLeaves").addObject().put("module", leaf.place().module()).put("theorem", leaf.theorem()));
+    }
+
     private static void add(CheckedLeaf leaf, ProofSession session, ObjectNode node) {
         node.put("step", leaf.step()).put("line", leaf.place().beginLine()).put("status", status(leaf, session));
         leaf.story().forEach(node.putArray("explanation")::add);

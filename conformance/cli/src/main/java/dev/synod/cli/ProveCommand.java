@@ -9,17 +9,20 @@ import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
 import dev.synod.prove.Suggestion;
+import dev.synod.prove.backends.InductionOptions;
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.entry.ModuleProver;
 import dev.synod.prove.entry.ModuleResult;
+import dev.synod.prove.entry.ProofMethod;
 import dev.synod.prove.inference.ExclusionSearch;
 import dev.synod.prove.instance.Walks;
-import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.reports.Unconfirmed;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.Severity;
+import dev.synod.spec.sany.ProofReader;
 import dev.synod.tlc.UnsupportedByToolException;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.WorkFiles;
@@ -214,7 +217,7 @@ final class ProveCommand implements Callable<Integer> {
 
     private boolean hasWrittenProofs(Path module) {
         try {
-            return ProofChecker.isFor(module, library);
+            return !ProofMethod.isOneInduction(ProofReader.read(module, library).resolved(), invariant);
         } catch (UnusableInputException e) {
             // It is reported in its turn.
             return false;
@@ -239,25 +242,25 @@ final class ProveCommand implements Callable<Integer> {
 
     private ProofVerdict prove(Prover prover, Path module, PrintWriter out) throws IOException {
         ProofResults.Attempt attempt = new ProofResults(WorkFiles.defaultFolder(specs.named())).begin(module, library);
-        ProofChecker checker = (kernelOnly ? new ProofChecker().kernelOnly() : new ProofChecker()).within(timeLimit())
+        ProofSettings settings = ProofSettings.DEFAULT.within(timeLimit()).exporting(export)
                 .remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs"));
+        InductionOptions options = new InductionOptions(invariant, without, bounds, Map.of(), true);
         List<String> reasons = new ArrayList<>();
         ExclusionSearch exclusions = new ExclusionSearch(module, library, invariant, without, timeLimit());
-        ModuleResult result = new ModuleProver(export == null ? checker : checker.exporting(export), prover).prove(module, library,
+        ModuleResult result = new ModuleProver(kernelOnly ? settings.kernelOnly() : settings, options).prove(module, library,
                 sessions.computeIfAbsent(module, key -> new ProofSession(watch)), WrittenProofs.printer(out), each -> {
                     tell(each, reasons, out);
                     exclude(each, exclusions, out);
                 });
-        ProofVerdict verdict = result.theorems().isPresent() ? byTheorems(result, exclusions, out)
-                : byObligations(result.inductions().get(0), module, out);
-        if (export != null && result.theorems().isEmpty()) {
+        ProofVerdict verdict = result.byObligations() ? byObligations(result, out) : byTheorems(result, exclusions, out);
+        if (export != null && result.byObligations()) {
             out.println("  " + prover.export(module, library, export) + " SMT-LIB scripts written to " + export);
             out.flush();
         }
         // With these options an induction proves something else than the module states.
         if (result.inductions().isEmpty()
                 || without.isEmpty() && bounds.isEmpty() && (invariant.equals("Invariant") || verdict == ProofVerdict.PROVED)) {
-            attempt.outline(result.outline());
+            attempt.outline(result.session().outline());
             attempt.record(recorded(verdict));
         }
         return verdict;
@@ -271,8 +274,9 @@ final class ProveCommand implements Callable<Integer> {
             report.add(automatic);
             writeCounterexamples(result.module(), automatic);
         }
-        ProofVerdict verdict = WrittenProofs.conclude(result.theorems().orElseThrow(), result.module(), library, tlapm,
+        ProofVerdict verdict = WrittenProofs.conclude(result.proof(), result.module(), library, tlapm,
                 result.session(), report, out);
+        result.elsewhere().forEach(leaf -> report.addCited(leaf, result.session()));
         List<String> conditions = Stream.concat(sizes().stream(),
                 result.inductions().stream().flatMap(each -> each.provisos().stream())).distinct().toList();
         if (!result.inductions().isEmpty() && !conditions.isEmpty()) {
@@ -288,7 +292,8 @@ final class ProveCommand implements Callable<Integer> {
         return verdict;
     }
 
-    private ProofVerdict byObligations(InductionResult result, Path module, PrintWriter out) throws IOException {
+    private ProofVerdict byObligations(ModuleResult whole, PrintWriter out) throws IOException {
+        InductionResult result = whole.obligations();
         if (tlapm != null) {
             notices().println("  warning: " + tlapm + " is not run, because the module has no written proofs");
             report.tlapm(false);
@@ -312,10 +317,10 @@ final class ProveCommand implements Callable<Integer> {
         if (result.obligations().stream().anyMatch(one -> one.isRefuted() && !one.isTheorem())) {
             out.println("  A counterexample to induction is not a run of the algorithm: its first state only has to satisfy the invariant");
         }
-        writeCounterexamples(module, result);
+        writeCounterexamples(whole.module(), result);
         Stream.concat(findings.get(false).stream(), result.notes().stream()).forEach(note -> out.println("  " + note));
         out.flush();
-        return verdict(result);
+        return whole.verdict();
     }
 
     /** Says for which values of the constants a proof holds; empty if the module declares none. */

@@ -219,9 +219,10 @@ class FloorsTest {
         assertThat(circles).as("circles of files").isEqualTo(ONE_THOUGHT);
     }
 
-    /** A type that only keeps a former name. It refers to the present type, which may extend it. */
+    /** A type that only keeps a former name. It refers to the present type, which may extend it. So do the prover's adapters. */
     private static boolean isForwarder(JavaClass type) {
-        return type.getEnclosingClass().map(FloorsTest::isForwarder).orElseGet(() -> type.isAnnotatedWith(Deprecated.class));
+        return type.getEnclosingClass().map(FloorsTest::isForwarder).orElseGet(() -> type.isAnnotatedWith(Deprecated.class)
+                || Set.of("dev.synod.prove.Prover", "dev.synod.prove.language.ProofChecker").contains(type.getName()));
     }
 
     private static Set<String> reached(String from, Map<String, Set<String>> used) {

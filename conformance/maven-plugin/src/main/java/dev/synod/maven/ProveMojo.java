@@ -3,10 +3,11 @@ package dev.synod.maven;
 import dev.synod.explore.ProofResults;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.entry.ModuleProver;
 import dev.synod.prove.entry.ModuleResult;
+import dev.synod.prove.inference.Exclusion;
 import dev.synod.prove.inference.ExclusionSearch;
-import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.modules.ProofFiles;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.reports.Unconfirmed;
@@ -104,14 +105,17 @@ public final class ProveMojo extends AbstractModulesMojo {
 
     private ModuleReport prove(Path module, ProofResults.Attempt attempt) throws IOException {
         List<Path> library = library(List.of(module));
-        ProofChecker checker = (kernelOnly ? new ProofChecker().kernelOnly() : new ProofChecker()).remembering(work().resolve("proofs"));
-        ModuleResult result = new ModuleProver(timeLimit().map(checker::within).orElse(checker))
+        ProofSettings settings = (kernelOnly ? ProofSettings.DEFAULT.kernelOnly() : ProofSettings.DEFAULT)
+                .remembering(work().resolve("proofs"));
+        ModuleResult result = new ModuleProver(timeLimit().map(settings::within).orElse(settings))
                 .prove(module, library, new ProofSession(), leaf -> { }, obligation -> { });
-        attempt.outline(result.outline());
-        result.warnings().forEach(getLog()::warn);
+        attempt.outline(result.session().outline());
+        result.session().warnings().forEach(getLog()::warn);
         ExclusionSearch exclusions = new ExclusionSearch(module, library, "Invariant", Set.of(), timeLimit().orElse(Duration.ZERO));
-        return conclude(module, attempt, result.verdict(), result.unconfirmed(), result.extent(),
-                result.failures(exclusions::story).stream().flatMap(List::stream));
+        Stream<List<String>> conjectures = result.obligations().obligations().stream().flatMap(each -> exclusions.of(each).stream())
+                .map(Exclusion::lines);
+        return conclude(module, attempt, result.verdict(), result.session().unconfirmed(), result.extent(),
+                Stream.concat(result.failures().stream(), conjectures).flatMap(List::stream));
     }
 
     /** Returns the parts of a proof that the kernel has not confirmed, as the end of a sentence. */

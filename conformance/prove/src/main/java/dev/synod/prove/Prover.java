@@ -1,25 +1,19 @@
 package dev.synod.prove;
 
-import dev.synod.engine.value.SetValue;
-import dev.synod.engine.value.Value;
+import dev.synod.prove.backends.InductionOptions;
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.counterexamples.Examples;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.UntranslatableException;
+import dev.synod.prove.entry.ModuleProver;
+import dev.synod.prove.entry.ModuleResult;
 import dev.synod.prove.inference.SampledInduction;
-import dev.synod.prove.instance.Kinds;
-import dev.synod.prove.instance.OwnModels;
 import dev.synod.prove.instance.ProofChecks;
-import dev.synod.prove.obligations.ConstantLemmas;
-import dev.synod.prove.obligations.GivenLemmas;
-import dev.synod.prove.obligations.IgnoredModules;
-import dev.synod.prove.obligations.InvarianceClaim;
 import dev.synod.prove.obligations.TemporalTheorems;
 import dev.synod.prove.obligations.induction.FiniteSets;
 import dev.synod.prove.obligations.induction.IgnoredCitations;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
-import dev.synod.prove.ranks.OpenCases;
-import dev.synod.prove.ranks.TemporalProofs;
 import dev.synod.prove.reports.induction.Exporting;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
@@ -37,10 +31,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -158,63 +150,27 @@ public final class Prover {
      * @throws dev.synod.tlc.UnusableInputException if the module does not parse, or states nothing that can be proved so
      */
     public ProofResult prove(Path module, List<Path> library, Consumer<ProofResult.Judged> each) {
-        return ProofResult.of(proof(module, library, true, one -> each.accept(ProofResult.Judged.of(one))));
+        return ProofResult.of(proof(module, library, one -> each.accept(ProofResult.Judged.of(one))));
     }
 
-    InductionResult proof(Path module, List<Path> library, boolean refuting, Consumer<Judgement> each) {
-        FlatModule specification = FlatModule.read(module, library, replaced);
-        List<Finding> findings = findings(specification, module, library);
-        List<Judgement> refused = findings.stream().filter(Finding::refuses)
-                .map(error -> Judgement.unknown("the checks of the module", error.toString())).toList();
-        if (!refused.isEmpty()) {
-            refused.forEach(each);
-            return InductionResult.of(specification.root(), refused);
+    InductionResult proof(Path module, List<Path> library, Consumer<Judgement> each) {
+        ModuleResult result = entry().prove(module, library, null, leaf -> { }, each);
+        if (!result.byObligations()) {
+            result.obligations().obligations().forEach(each);
         }
-        InductionResult lemmas = lemmas(specification, module, library, each);
-        if (!lemmas.isProved()) {
-            return lemmas.withRests(List.of()).afterFindings(findings);
-        }
-        InductionResult result = prove(specification, module, library, refuting, each, induction -> { });
-        result = result.withObligations(Stream.concat(lemmas.obligations().stream(), result.obligations().stream()).toList())
-                .plusRests(result.rests().isEmpty() ? List.of() : lemmas.rests());
-        List<String> uncited = ConstantLemmas.uncited(specification.resolved());
-        if (!result.isProved() && !uncited.isEmpty()) {
-            result = result.plusNotes(List.of("The induction uses only cited lemmas. If it needs the others, add: USE "
-                    + String.join(", ", uncited)));
-        }
-        result = result.plusNotes(TemporalProofs.unused(specification.resolved()))
-                .plusNotes(TemporalProofs.unchecked(specification.resolved()));
-        List<String> ignored = IgnoredModules.of(specification.resolved(), module, library);
-        List<Finding> failing = refuting && result.isProved() && replaced.isEmpty() && without.isEmpty()
-                ? OwnModels.failures(specification.resolved(), module, library) : List.of();
-        List<String> constants = specification.resolved().constants().stream().map(constant -> constant.name()).toList();
-        return result.withConstants(constants).plusRests(ignored).afterFindings(failing).afterFindings(findings);
+        return result.obligations();
     }
 
-    InductionResult proofAssumingLemmas(FlatModule specification, Path module, List<Path> library, boolean relative,
-            Consumer<InductionResult> invariance) {
-        InductionResult result = relative
-                ? byKernel(specification, "a cited invariant has no translation", module, library, each -> { }, invariance)
-                : prove(specification, module, library, true, each -> { }, invariance);
-        return result.afterFindings(IgnoredCitations.of(specification, invariant));
-    }
-
-    boolean isBounded() {
-        return !sizes.isEmpty();
-    }
-
-    String invariant() {
-        return invariant;
+    private ModuleProver entry() {
+        ProofSettings settings = ProofSettings.DEFAULT.within(limit).remembering(cache);
+        return new ModuleProver(kernelOnly ? settings.kernelOnly() : settings,
+                new InductionOptions(invariant, without, sizes, replaced, whole));
     }
 
     private List<Finding> findings(FlatModule specification, Path module, List<Path> library) {
         boolean fairness = !TemporalTheorems.claimed(specification.resolved()).isEmpty();
         return Stream.concat(ProofChecks.of(specification.resolved(), module, library, fairness).stream(),
                 IgnoredCitations.of(specification, invariant).stream()).toList();
-    }
-
-    InductionResult lemmas(FlatModule specification, Path module, List<Path> library, Consumer<Judgement> each) {
-        return new LemmaProofs(specification, module, library, cache, limit).check(each);
     }
 
     /** Reads a module for a question that has no verdict "unknown" to give. */
@@ -226,93 +182,6 @@ public final class Prover {
             throw e.unusable();
         }
         return specification;
-    }
-
-    private InductionResult prove(FlatModule specification, Path module, List<Path> library, boolean refuting,
-            Consumer<Judgement> each, Consumer<InductionResult> invariance) {
-        Induction induction = new Induction(specification, invariant, without, sizes);
-        try (Proving proof = new Proving(specification, module, library, induction, cache, (int) limit.toMillis(), refuting)) {
-            if (proof.obstacle().isPresent()) {
-                return byKernel(specification, proof.obstacle().get(), module, library, each, invariance);
-            }
-            Confirmation confirmation = new Confirmation(induction, invariant, sizes, cache, limit);
-            boolean completing = whole && refuting;
-            if (completing && (proof.counts() || !GivenLemmas.ofInduction(specification.resolved()).isEmpty())) {
-                proof.deferringTo(confirmation);
-            }
-            proof.choosingBy(confirmation);
-            if (refuting && isExplaining()) {
-                proof.sampling(() -> new SampledInduction(induction, invariant, sizes, module, library).search(limit).values());
-            }
-            InductionResult result = proof.prove(whole, one -> {
-                if (!completing || !one.isUndecided()) {
-                    each.accept(one);
-                }
-            });
-            result = completing ? confirmation.completed(result, each) : result;
-            if (refuting && isExplaining()) {
-                result = explained(result, specification, Kinds.admissible(induction), module, library);
-            }
-            result = Retesting.consistent(result, induction, module, library, each);
-            result = new StepLemmas(induction, limit, cache, kernelOnly).added(result, invariant, each);
-            result = refuting && sizes.isEmpty() ? Retesting.tested(result, induction, module, library, each) : result;
-            if (kernelOnly) {
-                result = confirmation.required(result, each);
-            } else if (refuting) {
-                result = confirmation.attempted(result, module, library, each);
-            }
-            invariance.accept(result);
-            Supplier<InvarianceClaim> claim = kernelOnly ? confirmation::claim : confirmation::typedClaim;
-            return temporal(result.provided(proof.inferred(result)), induction, claim, true, module, library, each);
-        } catch (UntranslatableException e) {
-            String obstacle = e.place() + " " + e.getMessage();
-            if (!e.isMistake()) {
-                return byKernel(specification, obstacle, module, library, each, invariance);
-            }
-            Judgement judged = Judgement.unknown("the specification has a translation", obstacle);
-            each.accept(judged);
-            return InductionResult.of(specification.root(), List.of(judged));
-        }
-    }
-
-    /** Returns whether a failure is about the module as it is written, so that a path to a violation explains it. */
-    private boolean isExplaining() {
-        return whole && sizes.isEmpty() && replaced.isEmpty() && without.isEmpty();
-    }
-
-    /** Adds a path to a violation to a failed result, or else its open cases as lemmas. */
-    private InductionResult explained(InductionResult result, FlatModule specification, BiPredicate<String, Value> admissible, Path module,
-            List<Path> library) {
-        InductionResult explained = Retesting.explained(result, specification.resolved(), invariant, admissible, module, library, limit);
-        return result.isProved() || !explained.equals(result) ? explained
-                : result.plusNotes(new OpenCases(specification, invariant).of(result.obligations()));
-    }
-
-    private InductionResult byKernel(FlatModule specification, String obstacle, Path module, List<Path> library,
-            Consumer<Judgement> each, Consumer<InductionResult> invariance) {
-        // A new induction has none of the kinds that the failed translation inferred.
-        Induction induction = new Induction(specification, invariant, without, sizes);
-        InductionResult result = new KernelInduction(induction, invariant, sizes, module, library, limit).prove(obstacle, cache, whole, each);
-        if (isExplaining()) {
-            result = explained(result, specification, (constant, value) -> true, module, library);
-        }
-        result = new StepLemmas(induction, limit, cache, true).added(result, invariant, each);
-        result = sizes.isEmpty() ? Retesting.tested(result, induction, module, library, each) : result;
-        invariance.accept(result);
-        return temporal(result, induction, () -> Confirmation.sized(new Confirmation(induction, invariant, sizes, cache, limit).claim(), sizes),
-                false, module, library, each);
-    }
-
-    /** Adds the theorems that the induction leaves out. Their facts are those of its claim, which the result lists. */
-    private InductionResult temporal(InductionResult result, Induction induction, Supplier<InvarianceClaim> claim, boolean sorted,
-            Path module, List<Path> library, Consumer<Judgement> each) {
-        if (TemporalTheorems.claimed(induction.specification().resolved()).isEmpty()) {
-            return result;
-        }
-        BiPredicate<String, Value> sized = (constant, value) -> !sizes.containsKey(constant)
-                || value instanceof SetValue set && set.isEnumerable() && sizes.get(constant) == set.explicit().size();
-        return new TemporalProofs(induction, invariant, claim.get(), new TemporalProofs.Settings(module, library, cache, limit,
-                sorted ? sized.and(Kinds.admissible(induction)) : sized, sorted, whole)).added(result, each);
     }
 
     /**
@@ -425,7 +294,7 @@ public final class Prover {
                     Needed needed = sampled.without(conjunct, Duration.ofMillis(2L * briefly)).map(Refuting::judged)
                             .or(() -> refuting.undefinedWithout(conjunct, briefly))
                             .or(() -> refuting.refuteWithoutAPart(conjunct, briefly)).map(r -> new Needed(conjunct.name(), r))
-                            .orElseGet(() -> provedWithout(module, library, conjunct.name(), true));
+                            .orElseGet(() -> provedWithout(module, library, conjunct.name()));
                     if (needed.without() == ProofVerdict.UNKNOWN) {
                         needed = sampled.without(conjunct, limit.multipliedBy(2)).map(Refuting::judged)
                                 .or(() -> refuting.refuteWithout(conjunct, longer))
@@ -440,16 +309,16 @@ public final class Prover {
             if (written.containsKey(conjunct)) {
                 return new Needed(conjunct, written.get(conjunct));
             }
-            Needed needed = provedWithout(module, library, conjunct, true);
+            Needed needed = provedWithout(module, library, conjunct);
             each.accept(needed);
             return needed;
         }).toList());
     }
 
-    private Needed provedWithout(Path module, List<Path> library, String conjunct, boolean refuting) {
+    private Needed provedWithout(Path module, List<Path> library, String conjunct) {
         Set<String> less = new HashSet<>(without);
         less.add(conjunct);
-        return without(less).untilFailure().proof(module, library, refuting, one -> { }).firstFailure()
+        return without(less).untilFailure().proof(module, library, one -> { }).firstFailure()
                 .map(open -> new Needed(conjunct, open)).orElse(new Needed(conjunct, ProofVerdict.PROVED, false, Optional.empty()));
     }
 
@@ -467,7 +336,7 @@ public final class Prover {
             } catch (UntranslatableException e) {
                 return false;
             }
-        }).map(finite -> provedWithout(module, library, conjunct.name(), false))
+        }).map(finite -> provedWithout(module, library, conjunct.name()))
                 .map(n -> new Needed(n.conjunct(), n.without(), n.without() != ProofVerdict.PROVED, n.against()));
     }
 
@@ -521,7 +390,9 @@ public final class Prover {
         try {
             FlatModule specification = checked(module, library, Map.of());
             findings(specification, module, library).forEach(warning -> why.accept(warning.toString()));
-            if (!lemmas(specification, module, library, lemma -> lemma.story().forEach(why)).isProved()) {
+            InductionResult lemmas = replacing(Map.of()).kernelOnly().entry().lemmas(module, library);
+            lemmas.obligations().forEach(lemma -> lemma.story().forEach(why));
+            if (!lemmas.isProved()) {
                 return new Suggestion(List.of(), 0, 0, List.of(), Optional.empty());
             }
             return new Suggesting(specification, module, library, limit, why, conjectures).suggest(invariant, without);

@@ -6,11 +6,13 @@ import dev.synod.explore.ProofResults.Result;
 import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.entry.ModuleProver;
 import dev.synod.prove.entry.ModuleResult;
+import dev.synod.prove.entry.ProofMethod;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.language.CheckedLeaf;
-import dev.synod.prove.language.ProofChecker;
+import dev.synod.prove.modules.ProofFiles;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
@@ -58,7 +60,9 @@ final class ProofCheck {
     /** Looks briefly for a counterexample to an automatic proof that has changed. Finding none says nothing. */
     void glance(String what, Findings findings) {
         try {
-            if (Files.exists(passedMarker()) || ProofChecker.isFor(module, library)) {
+            // Beside written proofs, the invariant need not be inductive alone, nor imply every property.
+            if (Files.exists(passedMarker())
+                    || !ProofMethod.isOneInduction(ProofReader.read(module, library).resolved(), ProofFiles.INVARIANT)) {
                 return;
             }
             InductionResult result = Obligations.refute(new Prover().within(GLANCE), module, library);
@@ -109,20 +113,22 @@ final class ProofCheck {
 
     private Result prove(ProofResults.Attempt attempt) throws IOException {
         try {
-            ModuleResult result = new ModuleProver(new ProofChecker().remembering(cache)).prove(module, library,
+            ModuleResult result = new ModuleProver(ProofSettings.DEFAULT.remembering(cache)).prove(module, library,
                     new ProofSession(),
                     leaf -> {
                         if (leaf.standing() == CheckedLeaf.Standing.WRONG || leaf.standing() == CheckedLeaf.Standing.OPEN) {
-                            end(leaf.standing() == CheckedLeaf.Standing.WRONG, ModuleResult.lines(leaf));
+                            // A wrong step of another module leaves this one unknown, as it does for the command.
+                            boolean own = module.endsWith(leaf.place().module() + ".tla");
+                            end(own && leaf.standing() == CheckedLeaf.Standing.WRONG, ModuleResult.lines(leaf));
                         }
                     }, obligation -> {
                         if (obligation.isRefuted()) {
                             end(true, obligation.story());
                         }
                     });
-            attempt.outline(result.outline());
-            result.failures(Judgement::story).stream().limit(1).forEach(failure::addAll);
-            return result(result.verdict(), !result.unconfirmed().isEmpty());
+            attempt.outline(result.session().outline());
+            result.obligations().firstFailure().map(Judgement::story).ifPresent(failure::addAll);
+            return result(result.verdict(), !result.session().unconfirmed().isEmpty());
         } catch (CancellationException e) {
             if (failure.isEmpty()) {
                 throw e;

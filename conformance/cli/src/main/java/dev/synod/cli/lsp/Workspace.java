@@ -1,7 +1,7 @@
 package dev.synod.cli.lsp;
 
 import com.google.gson.Gson;
-import dev.synod.prove.language.ProofChecker;
+import dev.synod.prove.entry.IncrementalProof;
 import dev.synod.prove.reports.LiveProof;
 import dev.synod.spec.editing.Sources;
 import java.net.URI;
@@ -99,7 +99,7 @@ final class Workspace implements AutoCloseable {
         sources.put(file, text);
         if (!file.startsWith(temporary)) {
             documents.computeIfAbsent(file,
-                    absent -> new Document(uri, ProofChecker.live(temporary.resolve("proved"), settings.proofTime()))).version = version;
+                    absent -> new Document(uri, new IncrementalProof(temporary.resolve("proved"), settings.proofTime()))).version = version;
             check(file, difference < 0 ? -1 : new Lines(text).position(difference).getLine());
         }
     }

@@ -2,10 +2,14 @@ package dev.synod.course.make;
 
 import dev.synod.course.lab.Lab;
 import dev.synod.course.submission.SpecificationProcess;
-import dev.synod.prove.Obligations;
-import dev.synod.prove.language.ProofChecker;
+import dev.synod.prove.backends.ProofSettings;
+import dev.synod.prove.encoding.sorted.FlatModule;
+import dev.synod.prove.entry.ModuleProver;
+import dev.synod.prove.entry.ProofMethod;
+import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.obligations.ConstantLemmas;
 import dev.synod.prove.obligations.TemporalTheorems;
+import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Unit;
@@ -14,12 +18,10 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
-import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import dev.synod.spec.sany.ProofReader;
-import dev.synod.spec.sany.ResolvedReader;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
@@ -64,7 +66,10 @@ public final class ProveLab {
 
     private final Subject subject;
     private final Path module;
+    /** Whether no theorem is proved from an invariant that the module itself defines. */
     private final boolean written;
+    /** Whether the reference solution keeps its lemmas, because more than an induction may cite them. */
+    private final boolean keepsLemmas;
     private final List<Path> folders;
     private final ResolvedSpec proof;
     private final List<String> lines;
@@ -80,14 +85,20 @@ public final class ProveLab {
     private final List<String> inherited = new ArrayList<>();
     private String specification = "Spec";
 
-    private ProveLab(Subject subject, Path module, boolean written) {
+    private ProveLab(Subject subject, Path module) {
         this.subject = subject;
         this.module = module;
-        this.written = written;
         this.folders = Stream.concat(Stream.of(module.getParent()), SharedModules.library(module, List.of()).stream())
                 .filter(Files::isDirectory).toList();
-        this.proof = ResolvedReader.read(module, folders, Overrides.NONE, true);
+        this.proof = ProofReader.read(module, folders).resolved();
         this.lines = new ArrayList<>(proof.sources().getOrDefault(proof.name(), List.of()));
+        this.written = proof.definition("Invariant").filter(invariant -> isOwn(invariant.position())).isEmpty()
+                || proof.statements().stream().noneMatch(this::isAutomatic);
+        this.keepsLemmas = !ProofMethod.isOneInduction(proof, "Invariant");
+    }
+
+    private boolean isAutomatic(Step step) {
+        return isOwn(step.position()) && ProofMethod.of(proof, step, "Invariant") == ProofMethod.AUTOMATIC;
     }
 
     /** Returns whether the algorithm has a proof of which a lab can be made. */
@@ -106,13 +117,17 @@ public final class ProveLab {
 
     private static Optional<ProveLab> find(Subject subject) {
         List<Path> proofs = subject.manifest().modules().stream().filter(Manifest.Module::proof).map(Manifest.Module::file).toList();
-        return proofs.stream().filter(file -> !ProofChecker.isFor(file, List.of())).map(file -> new ProveLab(subject, file, false))
-                .filter(lab -> lab.proof.definition("Invariant").filter(invariant -> lab.isOwn(invariant.position())).isPresent()
-                        && lab.extendedProofs().isEmpty()).findFirst()
-                .or(() -> proofs.stream()
-                        .filter(file -> file.endsWith(subject.moduleName() + "_proof.tla") && ProofChecker.isFor(file, List.of()))
-                        .map(file -> new ProveLab(subject, file, true)).filter(lab -> WrittenInvariance.last(lab.proof).isPresent())
-                        .findFirst());
+        Optional<ProveLab> withSteps = Optional.empty();
+        for (Path file : proofs) {
+            ProveLab lab = new ProveLab(subject, file);
+            if (!lab.keepsLemmas && !lab.written && lab.extendedProofs().isEmpty()) {
+                return Optional.of(lab);
+            } else if (lab.keepsLemmas && file.endsWith(subject.moduleName() + "_proof.tla")
+                    && (!lab.written || WrittenInvariance.last(lab.proof).isPresent())) {
+                withSteps = Optional.of(lab);
+            }
+        }
+        return withSteps;
     }
 
     private List<Path> extendedProofs() {
@@ -138,16 +153,18 @@ public final class ProveLab {
 
     private Draft make() throws IOException {
         Stream.concat(proof.constants().stream(), proof.variables().stream()).forEach(declared -> give(declared.position()));
-        proof.statements().stream().filter(step -> isOwn(step.position()) && (!written || step.claim() instanceof Step.Assume))
+        proof.statements().stream().filter(step -> isOwn(step.position()) && (step.claim() instanceof Step.Assume || isGoal(step)))
                 .forEach(this::read);
         int extension = IntStream.range(0, lines.size()).filter(i -> lines.get(i).startsWith("EXTENDS")).findFirst().orElseThrow();
-        if (!written) {
+        if (!keepsLemmas) {
             assumeLemmas(extension);
         }
         Optional<WrittenInvariance> main = WrittenInvariance.last(proof).filter(any -> written);
         Draft draft = new Draft("Prove " + subject.moduleName());
         main.ifPresent(last -> readWritten(last.theorem(), draft));
         List<String> lemmas = (written ? main.flatMap(WrittenInvariance::invariant) : proof.definition("Invariant")).map(this::lemmas)
+                // Among written proofs, only an automatic theorem Spec => []P earns the points for a conjunct.
+                .filter(any -> written || !keepsLemmas || proof.statements().stream().anyMatch(this::provesInvariant))
                 .orElse(List.of());
         main.filter(any -> !lemmas.isEmpty()).ifPresent(theorem -> theorem.claimInvariant(lines));
         lemmas.forEach(lemma -> give(Exprs.name(proof.definition(lemma).orElseThrow())));
@@ -183,6 +200,15 @@ public final class ProveLab {
         return draft;
     }
 
+    /** A written lemma is left out, because it would give the proof away. */
+    private boolean isGoal(Step step) {
+        return !written && (isAutomatic(step) || proof.text(step.position()).startsWith("THEOREM"));
+    }
+
+    private boolean provesInvariant(Step step) {
+        return isAutomatic(step) && SafetyClaim.ofInduction(proof).stream().anyMatch(claim -> claim.position().equals(step.position()));
+    }
+
     /** Reads each theorem of a written proof. Its lemmas are left out, because they would give the invariant away. */
     private void readWritten(Step last, Draft draft) {
         List<Step> invariances = WrittenInvariance.all(proof).stream().map(WrittenInvariance::theorem).toList();
@@ -205,7 +231,12 @@ public final class ProveLab {
 
     /** The lemmas about constants are no part of the task. Their proofs are checked and left out, and the cited ones become assumptions. */
     private void assumeLemmas(int extension) throws IOException {
-        Map<String, String> proved = Obligations.provedLemmas(module, List.of());
+        new ModuleProver(ProofSettings.DEFAULT).lemmas(module, List.of()).firstFailure().ifPresent(open -> {
+            throw new UnusableInputException(module.toString(), "no proof of " + open.name(), "lemmas that the kernel confirms",
+                    "run synod prove on this module to see why, and correct the lemma or its proof");
+        });
+        Map<String, String> proved = ProofModule.cited(FlatModule.read(module, List.of(), Map.of())).stream()
+                .collect(Collectors.toMap(ProofModule.Theorem::name, lemma -> ProofModule.name(lemma.statement())));
         List<Step> lemmas = ConstantLemmas.written(proof);
         for (Step step : proof.statements()) {
             Position whole = step.position();

@@ -1,9 +1,15 @@
 package dev.synod.course.submission;
 
+import dev.synod.prove.entry.ModuleResult;
+import dev.synod.prove.entry.ProofEntry;
+import dev.synod.prove.instance.SafetyClaim;
+import dev.synod.prove.obligations.TemporalTheorems;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +38,18 @@ final class StatedInvariants {
         int known = invariants.size();
         conclude(writtenOut(theorem));
         return invariants.size() > known;
+    }
+
+    /** Adds the theorems that the kernel has confirmed. An automatic proof of {@code Spec => []P} shows its invariant too. */
+    void addProved(ResolvedSpec spec, ModuleResult result) {
+        for (ProofEntry entry : result.entries().stream().filter(ProofEntry::isConfirmed).toList()) {
+            spec.statements().stream().filter(step -> step.position().equals(entry.position()) && step.claim() instanceof Step.Assert)
+                    .forEach(step -> add(TemporalTheorems.statement(step)));
+            if (entry.automatic() && SafetyClaim.ofInduction(spec).stream().anyMatch(claim ->
+                    claim.position().equals(entry.position()) && follows(writtenOut(claim.behaviour()), specification))) {
+                invariants.addAll(Exprs.conjuncts(writtenOut(spec.definition("Invariant").orElseThrow().body())));
+            }
+        }
     }
 
     /** Returns whether the theorems state each conjunct of a predicate. */

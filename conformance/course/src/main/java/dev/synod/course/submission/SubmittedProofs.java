@@ -4,13 +4,15 @@ import dev.synod.files.OutputFile;
 import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofResult;
 import dev.synod.prove.Prover;
+import dev.synod.prove.backends.InductionOptions;
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.entry.ModuleProver;
+import dev.synod.prove.entry.ModuleResult;
+import dev.synod.prove.entry.ProofEntry;
+import dev.synod.prove.entry.ProofMethod;
 import dev.synod.prove.language.CheckedLeaf;
-import dev.synod.prove.language.CheckedProof;
-import dev.synod.prove.language.CheckedTheorem;
-import dev.synod.prove.language.ProofChecker;
+import dev.synod.prove.obligations.ConstantLemmas;
 import dev.synod.prove.obligations.TemporalTheorems;
-import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
 import dev.synod.spec.Builtin;
@@ -21,6 +23,7 @@ import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import dev.synod.tlc.TlaSource;
+import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -147,19 +150,26 @@ final class SubmittedProofs {
                     throw new IllegalArgumentException("it must extend the given module that defines " + name
                             + ", and not define it itself");
                 });
-        if (!ProofChecker.isFor(module, List.of())) {
+        // A lemma about constants is no step of a proof about the algorithm.
+        List<Step> lemmas = ConstantLemmas.written(spec);
+        boolean onlyCitations = spec.statements().stream().filter(step -> !lemmas.contains(step))
+                .allMatch(step -> step.proof() == null || step.proof() instanceof Step.By by && by.evidence().definitions().isEmpty());
+        InductionOptions options = steps && !onlyCitations ? InductionOptions.NO_INDUCTION : InductionOptions.DEFAULT;
+        Claims whole;
+        try {
+            whole = asSubmitted(spec, module, specification, properties, new ModuleProver(settings(module, limit), options));
+        } catch (CancellationException | UnusableInputException e) {
             return automatic(spec, module, specification, properties, limit);
         }
-        boolean onlyCitations = spec.statements().stream().filter(step -> step.position().module().equals(spec.name()))
-                .allMatch(step -> step.proof() == null || step.proof() instanceof Step.By by && by.evidence().definitions().isEmpty());
-        // No definition has an empty name, so no theorem is then proved from an invariant.
-        Prover prover = new Prover().within(limit).of(steps && !onlyCitations ? "" : "Invariant");
-        Claims whole = written(spec, module, specification, properties, new ModuleProver(new ProofChecker().within(limit), prover));
         if (!onlyCitations || whole.properties().containsAll(properties) || spec.definition("Invariant").isEmpty()) {
             return whole;
         }
         Claims partial = automatic(spec, module, specification, properties, limit);
         return partial.properties().containsAll(whole.properties()) ? partial : whole;
+    }
+
+    private static ProofSettings settings(Path module, Duration limit) {
+        return ProofSettings.DEFAULT.within(limit).remembering(module.resolveSibling("proved"));
     }
 
     /** Gives credit for each property that a part of the invariant proves, whatever theorems the module states about it. */
@@ -169,8 +179,7 @@ final class SubmittedProofs {
         if (invariants.size() == properties.size() || spec.definition("Invariant").isEmpty()) {
             return inductive(spec, module, specification, properties, limit);
         }
-        Prover prover = new Prover().within(limit).remembering(module.resolveSibling("proved"));
-        TemporalClaims temporal = TemporalClaims.of(spec, specification, prover,
+        TemporalClaims temporal = TemporalClaims.of(spec, specification, new ModuleProver(settings(module, limit)),
                 OutputFile.writeString(module, withoutClaims(spec, specification, true)));
         Claims safety = invariants.isEmpty() ? new Claims(Set.of(), false, List.of())
                 : inductive(spec, module, specification, invariants, limit);
@@ -190,39 +199,31 @@ final class SubmittedProofs {
         return property.equals(plain(property)) ? stated.include(named) : stated.imply(named);
     }
 
-    private static Claims written(ResolvedSpec spec, Path module, String specification, List<String> properties, ModuleProver prover) {
+    /**
+     * Gives credit for the theorems that a module states and proves.
+     *
+     * @throws CancellationException at the first failure of an induction that all of them need
+     */
+    private static Claims asSubmitted(ResolvedSpec spec, Path module, String specification, List<String> properties, ModuleProver prover) {
         List<String> story = new ArrayList<>();
-        ProofSession session = new ProofSession();
-        CheckedProof proof = prover.prove(module, List.of(), session, leaf -> {
+        ModuleResult result = prover.prove(module, List.of(), null, leaf -> {
             if (!leaf.story().isEmpty()) {
                 story.add(leaf.place() + " " + leaf.step() + " of " + leaf.theorem() + ":");
                 leaf.story().forEach(line -> story.add("  " + line));
             }
-        }, obligation -> { }).theorems().orElse(new CheckedProof(spec.name(), List.of(), List.of()));
-        List<String> unconfirmed = proof.theorems().stream().filter(theorem -> theorem.isProved() && theorem.upTo().isEmpty())
-                .map(CheckedTheorem::name).filter(session::isUnconfirmed).toList();
-        unconfirmed.forEach(name -> story.add(name + " is unconfirmed. " + FOR_THE_TEACHER));
-        StatedInvariants stated = new StatedInvariants(spec.definition(specification).orElseThrow());
-        for (Step step : spec.statements()) {
-            if (step.position().module().equals(spec.name()) && step.claim() instanceof Step.Assert claim
-                    && proves(spec, proof, unconfirmed, step)) {
-                stated.add(claim.statement());
+        }, obligation -> {
+            if (!obligation.isProved()) {
+                throw new CancellationException();
             }
-        }
+        });
+        List<ProofEntry> unconfirmed = result.entries().stream().filter(entry -> entry.holds() && entry.unconfirmed()).toList();
+        unconfirmed.forEach(entry -> story.add(entry.result().name() + " is unconfirmed. " + FOR_THE_TEACHER));
+        StatedInvariants stated = new StatedInvariants(spec.definition(specification).orElseThrow());
+        stated.addProved(spec, result);
         Set<String> proved = new LinkedHashSet<>(properties);
         proved.removeIf(property -> !isStated(spec, stated, property));
-        return new Claims(proved, !unconfirmed.isEmpty() || proof.theorems().stream().flatMap(theorem -> theorem.leaves().stream())
+        return new Claims(proved, !unconfirmed.isEmpty() || result.proof().theorems().stream().flatMap(theorem -> theorem.leaves().stream())
                 .anyMatch(leaf -> leaf.standing() == CheckedLeaf.Standing.OPEN), story);
-    }
-
-    private static boolean proves(ResolvedSpec spec, CheckedProof proof, List<String> unconfirmed, Step step) {
-        // The prover names a theorem without a name by its line, which two theorems may share: so all of that name must be proved.
-        String name = step.name() == null ? step.position().module() + ":" + step.position().line() : step.name().name();
-        List<CheckedTheorem> named = proof.theorems().stream().filter(theorem -> theorem.name().equals(name)).toList();
-        long stated = step.name() != null ? 1 : spec.statements().stream().filter(other -> other.name() == null
-                && other.position().module().equals(spec.name()) && other.position().line() == step.position().line()).count();
-        return named.size() == stated && !unconfirmed.contains(name)
-                && named.stream().allMatch(theorem -> !theorem.leaves().isEmpty() && theorem.isProved() && theorem.upTo().isEmpty());
     }
 
     private static Optional<String> name(Expr expr) {
@@ -262,7 +263,9 @@ final class SubmittedProofs {
             if (step.position().module().equals(spec.name()) && step.proof() instanceof Step.By by
                     && step.claim() instanceof Step.Assert claim && claim.statement() instanceof Expr.Op implies
                     && implies.operator() == Builtin.IMPLIES) {
-                String facts = by.evidence().facts().stream()
+                // The cited theorems about variables have been replaced, or may be false.
+                String facts = by.evidence().facts().stream().filter(fact -> !(fact instanceof Expr.Call call
+                                && call.symbol() instanceof Definition cited && ProofMethod.needsWrittenProofs(cited)))
                         .flatMap(fact -> name(fact).or(() -> under(Builtin.PRIME, fact).map(name -> name + "'")).stream())
                         .collect(Collectors.joining(", "));
                 for (Expr goal : facts.isEmpty() ? List.<Expr>of() : Exprs.conjuncts(implies.operands().get(1))) {

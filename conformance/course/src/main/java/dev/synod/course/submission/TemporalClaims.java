@@ -1,11 +1,14 @@
 package dev.synod.course.submission;
 
-import dev.synod.prove.Obligations;
-import dev.synod.prove.Prover;
+import dev.synod.prove.entry.ModuleProver;
+import dev.synod.prove.entry.ModuleResult;
+import dev.synod.prove.entry.ProofEntry;
 import dev.synod.prove.obligations.TemporalTheorems;
 import dev.synod.prove.results.Judgement;
+import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
+import dev.synod.spec.sany.ProofReader;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -21,16 +24,19 @@ record TemporalClaims(StatedInvariants stated, boolean undecided, List<String> s
     static final String IMPLIED = "=> ";
 
     /** Proves a module that has the step, refinement and liveness theorems of a submitted one, in their order. */
-    static TemporalClaims of(ResolvedSpec submitted, String specification, Prover prover, Path module) {
+    static TemporalClaims of(ResolvedSpec submitted, String specification, ModuleProver prover, Path module) {
         StatedInvariants stated = new StatedInvariants(submitted.definition(specification).orElseThrow());
         List<Step> theorems = TemporalTheorems.claimed(submitted);
         if (theorems.isEmpty()) {
             return new TemporalClaims(stated, false, List.of("The module states no such theorem."));
         }
-        List<Judgement> obligations = Obligations.prove(prover, module, List.of(), each -> { }).obligations();
-        List<Judgement> verdicts = obligations.stream().filter(Judgement::isTheorem).toList();
-        for (int i = 0; verdicts.size() == theorems.size() && i < theorems.size(); i++) {
-            if (verdicts.get(i).isProved()) {
+        ModuleResult result = prover.prove(module, List.of(), null, leaf -> { }, obligation -> { });
+        List<Judgement> obligations = result.obligations().obligations();
+        List<Position> proved = result.entries().stream().filter(ProofEntry::isConfirmed).map(ProofEntry::position).toList();
+        // Rewriting may have moved a theorem within its line.
+        List<Step> tried = TemporalTheorems.claimed(ProofReader.read(module, List.of()).resolved());
+        for (int i = 0; tried.size() == theorems.size() && i < theorems.size(); i++) {
+            if (proved.contains(tried.get(i).position())) {
                 stated.add(TemporalTheorems.statement(theorems.get(i)));
             }
         }

@@ -1,79 +1,60 @@
 package dev.synod.prove.entry;
 
-import dev.synod.prove.Prover;
+import dev.synod.prove.backends.InductionOptions;
+import dev.synod.prove.backends.ProofSettings;
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.language.CheckedLeaf;
-import dev.synod.prove.language.CheckedProof;
-import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandleProxies;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
+import dev.synod.spec.sany.ProofReader;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Proves all theorems of a module, automatic and written. It is the entry for all of Synod's front ends. */
+/** Proves all theorems of a module, automatic and written. */
 @NullMarked
-public final class ModuleProver {
-    private static final CheckerMethod METHOD = lookUp();
-
-    private final ProofChecker checker;
-    private final Optional<Prover> prover;
-
-    /**
-     * The signature of the package-private {@code ProofChecker.prove}, with its receiver first. If that method were
-     * public, a release would freeze it, with the internal types that it takes.
-     */
-    @FunctionalInterface
-    public interface CheckerMethod {
-        /** Proves all theorems of a module with a checker's settings. */
-        Optional<CheckedProof> prove(ProofChecker checker, Path module, List<Path> library, Optional<Prover> automatic,
-                ProofSession session, Consumer<CheckedLeaf> leaves, Consumer<Judgement> obligations,
-                Consumer<InductionResult> inductions);
-    }
-
-    /** Takes the cache, the time limit and what counts as proved from a checker. */
-    public ModuleProver(ProofChecker checker) {
-        this.checker = checker;
-        prover = Optional.empty();
-    }
-
-    /** Takes a prover with other options for the automatic theorems. */
-    public ModuleProver(ProofChecker checker, Prover prover) {
-        this.checker = checker;
-        this.prover = Optional.of(prover);
+public record ModuleProver(ProofSettings settings, InductionOptions options) {
+    public ModuleProver(ProofSettings settings) {
+        this(settings, InductionOptions.DEFAULT);
     }
 
     /**
      * Proves a module. A listener may end the proof by throwing an exception.
      *
-     * @param leaves      receives the leaves in the order of the text. An automatic theorem counts as one
-     * @param obligations receives the obligations instead, if one induction decides the whole module
-     * @throws dev.synod.tlc.UnusableInputException if the module does not parse, or states nothing that can be proved
+     * @param session     receives the outline, and keeps failed leaves for the next check; may be null
+     * @param leaves      receives the leaves in the order of the text, and the failed ones of cited modules. An
+     *                    automatic theorem counts as one
+     * @param obligations if not null, receives the obligations instead where one induction decides the whole module
+     * @throws dev.synod.tlc.UnusableInputException if the module does not parse, or those obligations cannot be stated
      */
-    public ModuleResult prove(Path module, List<Path> library, ProofSession session, Consumer<CheckedLeaf> leaves,
-            Consumer<Judgement> obligations) {
-        List<InductionResult> inductions = new ArrayList<>();
-        Optional<CheckedProof> theorems =
-                METHOD.prove(checker, module, library, prover, session, leaves, obligations, inductions::add);
-        return new ModuleResult(module, theorems, List.copyOf(inductions), session);
+    public ModuleResult prove(Path module, List<Path> library, @Nullable ProofSession session,
+            Consumer<CheckedLeaf> leaves, @Nullable Consumer<Judgement> obligations) {
+        ProofSession kept = session == null ? new ProofSession() : session;
+        boolean edited = kept.hasEnded();
+        try (ProofModules modules = read(module, library, kept)) {
+            if (edited) {
+                modules.root().module().endAtAForgottenDefinition();
+            }
+            ModuleResult result = new ProofRun(modules, leaves, obligations).check();
+            if (session != null) {
+                session.end(TheoremOutlines.of(modules.root().module(), result));
+            }
+            return result;
+        }
     }
 
-    private static CheckerMethod lookUp() {
-        MethodType type = MethodType.methodType(Optional.class, Path.class, List.class, Optional.class,
-                ProofSession.class, Consumer.class, Consumer.class, Consumer.class);
-        try {
-            MethodHandles.Lookup inside = MethodHandles.privateLookupIn(ProofChecker.class, MethodHandles.lookup());
-            MethodHandle method = inside.findVirtual(ProofChecker.class, "prove", type);
-            return MethodHandleProxies.asInterfaceInstance(CheckerMethod.class, method);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("ProofChecker.prove does not have the signature of CheckerMethod", e);
+    /** Checks only the lemmas about constants, for a tool that goes on to use them like assumptions. */
+    public InductionResult lemmas(Path module, List<Path> library) {
+        try (ProofModules modules = read(module, library, new ProofSession())) {
+            return new ProofRun(modules, leaf -> { }, null).checkLemmas();
         }
+    }
+
+    private ProofModules read(Path module, List<Path> library, ProofSession session) {
+        ProofReader.Read read = ProofReader.read(module, library, FlatModule.overrides(options.replaced()));
+        return new ProofModules(module, library, read, settings, options, session);
     }
 }

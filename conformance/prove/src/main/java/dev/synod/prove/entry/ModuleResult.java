@@ -1,80 +1,57 @@
 package dev.synod.prove.entry;
 
-import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.language.CheckedLeaf;
 import dev.synod.prove.language.CheckedProof;
 import dev.synod.prove.language.CheckedTheorem;
-import dev.synod.prove.language.Outlines;
-import dev.synod.prove.reports.Outline;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.results.InductionResult;
-import dev.synod.prove.results.Judgement;
-import dev.synod.spec.finding.Finding;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * What a {@link ModuleProver} has found.
  *
- * @param theorems   the result of each theorem; empty if one induction has decided the whole module
- * @param inductions that induction, or those of the automatic theorems
+ * @param proof         the result of each theorem, and of each check of the whole module that has failed
+ * @param entries       how each theorem was tried; none if the record has failed its check
+ * @param elsewhere     the failed leaves of the theorems that are cited from other modules
+ * @param inductions    those of the automatic theorems
+ * @param obligations   the same results as one list of obligations, with the same verdict
+ * @param byObligations whether the listener has received these, and not the leaves
  */
 @NullMarked
-public record ModuleResult(Path module, Optional<CheckedProof> theorems, List<InductionResult> inductions,
-        ProofSession session) {
+public record ModuleResult(Path module, CheckedProof proof, List<ProofEntry> entries, List<CheckedLeaf> elsewhere,
+        List<InductionResult> inductions, InductionResult obligations, boolean byObligations, ProofSession session) {
     public ProofVerdict verdict() {
-        return theorems.map(CheckedProof::verdict).orElseGet(() -> Obligations.released(inductions.get(0)).verdict());
-    }
-
-    /** Returns the parts that only the sorted encoding has accepted. */
-    public List<Finding> unconfirmed() {
-        return theorems.isPresent() ? session.unconfirmed() : inductions.get(0).unconfirmed();
-    }
-
-    public List<String> warnings() {
-        return theorems.isPresent() ? session.warnings()
-                : inductions.get(0).findings().stream().map(Finding::toString).toList();
-    }
-
-    public List<Outline> outline() throws IOException {
-        return theorems.isPresent() ? session.outline() : Outlines.of(inductions.get(0), module);
+        return proof.verdict();
     }
 
     /** Returns how much is proved, such as "12 leaves". */
     public String extent() {
-        return theorems.map(all -> all.theorems().stream().mapToInt(each -> each.leaves().size()).sum() + " leaves")
-                .orElseGet(() -> inductions.get(0).proved() + " obligations");
+        return byObligations ? obligations.proved() + " obligations"
+                : proof.theorems().stream().mapToInt(each -> each.leaves().size()).sum() + " leaves";
     }
 
-    /** Returns the lines of a report for each thing that is not proved, given those of an obligation. */
-    public List<List<String>> failures(Function<Judgement, List<String>> story) {
-        List<List<String>> all = new ArrayList<>();
-        if (theorems.isEmpty()) {
-            inductions.get(0).obligations().stream().filter(each -> !each.isProved()).map(story).forEach(all::add);
-            all.add(inductions.get(0).notes());
-        }
-        for (CheckedTheorem theorem : theorems.map(CheckedProof::theorems).orElse(List.of())) {
-            theorem.leaves().stream().filter(leaf -> leaf.standing() != CheckedLeaf.Standing.PROVED)
-                    .map(ModuleResult::lines).forEach(all::add);
-            if (!theorem.upTo().isEmpty()) {
-                all.add(List.of(theorem.name() + " relies on unproved statements: "
-                        + String.join(", ", new TreeSet<>(theorem.upTo()))));
-            }
-        }
-        return all;
+    /** Returns the lines of a report for each thing that is not proved. */
+    public List<List<String>> failures() {
+        return Stream.concat(elsewhere.stream().map(ModuleResult::lines),
+                proof.theorems().stream().flatMap(ModuleResult::failures)).toList();
+    }
+
+    static Stream<List<String>> failures(CheckedTheorem theorem) {
+        String unproved = String.join(", ", new TreeSet<>(theorem.upTo()));
+        Stream<List<String>> own = theorem.leaves().stream()
+                .filter(leaf -> leaf.standing() != CheckedLeaf.Standing.PROVED).map(ModuleResult::lines);
+        return unproved.isEmpty() ? own
+                : Stream.concat(own, Stream.of(List.of(theorem.name() + " relies on unproved statements: " + unproved)));
     }
 
     /** Returns the report of a leaf that is not proved. */
     public static List<String> lines(CheckedLeaf leaf) {
-        List<String> lines = new ArrayList<>(List.of(leaf.place() + " " + leaf.step() + " of " + leaf.theorem()));
-        lines.addAll(leaf.story());
-        return lines;
+        String heading = (leaf.place() + " " + leaf.step()).strip() + " of " + leaf.theorem();
+        return Stream.concat(Stream.of(heading), leaf.story().stream()).toList();
     }
 }

@@ -64,11 +64,6 @@ public final class ExclusionSearch {
         left = Collections.max(List.of(limit.dividedBy(2), LEAST_TIME));
     }
 
-    /** Returns the report of an obligation, followed by the lines of its exclusion if it has one. */
-    public List<String> story(Judgement obligation) {
-        return Stream.concat(obligation.story().stream(), of(obligation).stream().flatMap(found -> found.lines().stream())).toList();
-    }
-
     /** Returns the exclusion for a refuted obligation; empty if its goal is no invariant, or no clause is found in time. */
     public Optional<Exclusion> of(Judgement obligation) {
         Candidate step = obligation.against().orElse(null);

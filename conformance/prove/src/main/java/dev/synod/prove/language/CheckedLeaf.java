@@ -18,10 +18,6 @@ public record CheckedLeaf(String theorem, String step, Origin place, Standing st
         story = List.copyOf(story);
     }
 
-    CheckedLeaf withStory(List<String> lines) {
-        return new CheckedLeaf(theorem, step, place, standing, lines);
-    }
-
     /** How far a leaf is proved. */
     public enum Standing {
         /** It follows from what it uses. */

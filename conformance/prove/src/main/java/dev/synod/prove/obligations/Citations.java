@@ -6,6 +6,7 @@ import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
+import dev.synod.prove.logic.UnsupportedException;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Position;
@@ -44,7 +45,8 @@ final class Citations {
     Fact.Source source(Definition statement) {
         Fact.Kind kind = statement.kind() == Definition.Kind.ASSUMPTION ? Fact.Kind.ASSUMPTION
                 : library.hasAxiom(statement) ? Fact.Kind.LIBRARY : Fact.Kind.THEOREM;
-        return new Fact.Source(kind, statement.source().name(), statement.position());
+        return new Fact.Source(kind, statement.source().name(), statement.position(),
+                statement.instantiation() == null ? null : statement);
     }
 
     private List<Name> definitions(Step.Evidence evidence) {
@@ -94,6 +96,10 @@ final class Citations {
 
     /** Adds a theorem of an instance. It holds only if the instantiated module's assumptions do, so those of this module are added too. */
     private Scope instantiated(Definition theorem, List<Expr> arguments, Scope scope, Set<Fact> facts) {
+        if (theorem.kind() == Definition.Kind.ASSUMPTION && !theorem.source().module().equals(theorem.position().module())) {
+            // The parser may leave no trace of the instance, and then nothing would make the assumption a premise.
+            throw new UnsupportedException("Citing " + theorem.name() + ", an assumption of an inner module,");
+        }
         Instantiations.check(theorem, arguments, translator);
         Term formula = translator.within(theorem, arguments, theorem.body());
         List<Fact> assumptions = scope.facts().stream()

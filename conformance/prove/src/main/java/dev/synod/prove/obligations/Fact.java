@@ -2,6 +2,7 @@ package dev.synod.prove.obligations;
 
 import dev.synod.prove.logic.Modal;
 import dev.synod.prove.logic.Term;
+import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import java.util.Collection;
@@ -16,8 +17,13 @@ public final class Fact {
      * The assumption, theorem or USE of a module on which a fact rests.
      *
      * @param position that of the whole unit, which no other has. Its formula may be a selected part of any definition
+     * @param instance its copy in an instance, if that is what is cited
      */
-    public record Source(Kind kind, String name, Position position) {
+    public record Source(Kind kind, String name, Position position, @Nullable Definition instance) {
+        /** Returns its name in the list of what a proof relies on. */
+        public String listed() {
+            return kind == Kind.LIBRARY ? name + " of " + position.module() + " (trusted)" : name;
+        }
     }
 
     /** Why a statement of a module may be believed. */

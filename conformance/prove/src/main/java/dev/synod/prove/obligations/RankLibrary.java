@@ -37,7 +37,7 @@ public final class RankLibrary {
         return MODULE.statements().stream().flatMap(step -> Stream.ofNullable(step.name()))
                 .filter(name -> name.kind() == Definition.Kind.THEOREM)
                 .map(name -> new Fact(name.name(), translator.term(name.body()), Fact.Extent.EVERYWHERE,
-                        new Fact.Source(Fact.Kind.LIBRARY, name.name(), name.position()), Position.NONE))
+                        new Fact.Source(Fact.Kind.LIBRARY, name.name(), name.position(), null), Position.NONE))
                 .toList();
     }
 }

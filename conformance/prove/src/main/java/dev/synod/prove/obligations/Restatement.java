@@ -25,23 +25,25 @@ public final class Restatement {
     private Restatement() {
     }
 
-    /** Returns why the proof of the second theorem is none of the first; empty if it is. */
-    public static Optional<String> difference(Walk.Theorem stated, Walk.Theorem proved) {
+    /**
+     * Returns why the proof of the second theorem is none of the first; empty if it is. Each comes with the scope at the end of its
+     * module, because an automatic proof also uses the assumptions below its theorem.
+     */
+    public static Optional<String> difference(Fact.Source stated, Scope stating, Fact.Source proved, Scope proving) {
         Restatement comparison = new Restatement();
-        if (!comparison.isSame(statement(stated), statement(proved))) {
+        if (!comparison.isSame(statement(stated, stating), statement(proved, proving))) {
             return Optional.of("has another statement or other definitions");
         }
-        return assumptions(proved).filter(theirs -> assumptions(stated).noneMatch(ours -> comparison.tryToMatch(ours, theirs)))
+        return assumptions(proving).filter(theirs -> assumptions(stating).noneMatch(ours -> comparison.tryToMatch(ours, theirs)))
                 .findFirst().map(extra -> "has a further assumption at " + extra.position());
     }
 
-    private static @Nullable Term statement(Walk.Theorem theorem) {
-        return theorem.after().facts().stream().filter(fact -> theorem.source().equals(fact.source())).findFirst().map(Fact::formula)
-                .orElse(null);
+    private static @Nullable Term statement(Fact.Source theorem, Scope module) {
+        return module.facts().stream().filter(fact -> theorem.equals(fact.source())).findFirst().map(Fact::formula).orElse(null);
     }
 
-    private static Stream<Fact> assumptions(Walk.Theorem theorem) {
-        return theorem.after().facts().stream().filter(fact -> fact.source() != null && fact.source().kind() == Fact.Kind.ASSUMPTION);
+    private static Stream<Fact> assumptions(Scope module) {
+        return module.facts().stream().filter(fact -> fact.source() != null && fact.source().kind() == Fact.Kind.ASSUMPTION);
     }
 
     private boolean tryToMatch(Fact ours, Fact theirs) {

@@ -36,8 +36,8 @@ public final class Walk {
     private final List<Leaf> leaves = new ArrayList<>();
     private final Citations citations;
 
-    /** A theorem, or a USE that cites formulas, with the leaves of its proof, the scope after it and their translation. */
-    public record Theorem(Fact.Source source, List<Leaf> leaves, Scope after, ExprTerms terms) {
+    /** A theorem, or a USE that cites formulas, with the leaves of its proof and their translation. */
+    public record Theorem(Fact.Source source, List<Leaf> leaves, ExprTerms terms) {
     }
 
     /** The scope at the end of a module, and a defined name, with their translation. */
@@ -56,8 +56,13 @@ public final class Walk {
     /** Returns the root module's own theorems, in order. */
     public static List<Theorem> theorems(ResolvedSpec spec) {
         List<Theorem> theorems = new ArrayList<>();
-        new Walk(spec).units(spec, theorems);
+        theorems(spec, theorems);
         return theorems;
+    }
+
+    /** Adds those to a list, and returns the scope at the end of the module. */
+    public static Scope theorems(ResolvedSpec spec, List<Theorem> theorems) {
+        return new Walk(spec).units(spec, theorems);
     }
 
     /** Returns what a module and those that it extends state, with one of its definitions. */
@@ -74,10 +79,10 @@ public final class Walk {
             String name = unit.name() == null ? unit.position().module() + ":" + unit.position().line() : unit.name().name();
             Fact.Source source = unit.name() != null ? citations.source(unit.name())
                     : new Fact.Source(unit.claim() instanceof Step.Assume ? Fact.Kind.ASSUMPTION
-                            : Fact.Kind.THEOREM, name, unit.position());
+                            : Fact.Kind.THEOREM, name, unit.position(), null);
             scope = unit(unit, source, own, scope);
             if (!leaves.isEmpty()) {
-                theorems.add(new Theorem(source, List.copyOf(leaves), scope, new ExprTerms(translator)));
+                theorems.add(new Theorem(source, List.copyOf(leaves), new ExprTerms(translator)));
                 leaves.clear();
             }
         }

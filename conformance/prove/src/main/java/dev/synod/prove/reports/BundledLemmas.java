@@ -10,6 +10,7 @@ import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.sany.ModuleFiles;
 import dev.synod.spec.sany.ResolvedReader;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -61,8 +62,8 @@ final class BundledLemmas {
 
     private static List<Fact> read(String module) {
         try (ModuleFiles files = ModuleFiles.unpacking(List.of(), name -> null)) {
-            List<Walk.Theorem> all = Walk.theorems(ResolvedReader.read(module, files, Overrides.NONE, true));
-            return all.get(all.size() - 1).after().facts().stream().filter(fact -> !fact.label().isEmpty()).toList();
+            return Walk.theorems(ResolvedReader.read(module, files, Overrides.NONE, true), new ArrayList<>())
+                    .facts().stream().filter(fact -> !fact.label().isEmpty()).toList();
         }
     }
 

@@ -88,7 +88,7 @@ public final class ProofSession {
         return unconfirmedLeaves.contains(position(leaf));
     }
 
-    private static Position position(Origin at) {
+    public static Position position(Origin at) {
         return new Position(at.module(), at.beginLine(), at.beginColumn(), at.endLine(), at.endColumn());
     }
 

@@ -3,6 +3,7 @@ package dev.synod.prove.language;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.prove.backends.Backends.Portfolio;
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.entailment.Sorted;
 import dev.synod.prove.entailment.Translation;
@@ -71,7 +72,7 @@ class AddedFactsTest {
         Duration limit = Duration.ofSeconds(5);
         boolean untested = new Sorted(new Translation.Settings(flat, null, limit, Solving.starting(List.of(Set.of()))))
                 .proves(Walk.theorems(flat.resolved()).get(0).leaves().get(0), (evaluator, symbols) -> true);
-        CheckedProof proof = new ProofChecker(new ModuleProofs.Settings(null, limit, Duration.ZERO, null, new Portfolio(List.of(), true)))
+        CheckedProof proof = new ProofChecker(new ProofSettings(null, limit, Duration.ZERO, null, new Portfolio(List.of(), true)))
                 .check(module, List.of(), leaf -> { });
         return untested + " " + proof.verdict() + " " + proof.rests();
     }

@@ -2,6 +2,7 @@ package dev.synod.prove.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.prove.backends.ProofSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ class BrokenAlgorithmsTest {
         List<Path> library = Stream.of(original.getParent().resolveSibling("lib"), SPECS.resolve("lib")).filter(Files::isDirectory)
                 .toList();
         Path cache = Path.of("target", "proofs");
-        CheckedProof checked = new ProofChecker(new ModuleProofs.Settings(cache, Duration.ofSeconds(2), Duration.ZERO, null))
+        CheckedProof checked = new ProofChecker(new ProofSettings(cache, Duration.ofSeconds(2), Duration.ZERO, null))
                 .check(folder.resolve(proof + "_proof.tla"), library, leaf -> { });
 
         assertThat(checked.theorems()).filteredOn(theorem -> !theorem.isProved()).extracting(CheckedTheorem::name).contains(lemma);

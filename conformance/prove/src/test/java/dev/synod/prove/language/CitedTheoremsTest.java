@@ -3,10 +3,10 @@ package dev.synod.prove.language;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.prove.ProofVerdict;
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.entry.ModuleProver;
 import dev.synod.prove.entry.ModuleResult;
 import dev.synod.prove.reports.ProofSession;
-import dev.synod.prove.results.Judgement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,17 +65,17 @@ class CitedTheoremsTest {
     }
 
     private ModuleResult prove(String units) throws IOException {
-        return new ModuleProver(new ProofChecker().within(Duration.ofMillis(500)).remembering(folder.resolve("proofs")))
+        return new ModuleProver(ProofSettings.DEFAULT.within(Duration.ofMillis(500)).remembering(folder.resolve("proofs")))
                 .prove(module("M", units), List.of(), new ProofSession(), leaf -> { }, obligation -> { });
     }
 
     private static String report(ModuleResult result) {
-        return result.failures(Judgement::story).stream().flatMap(List::stream).collect(Collectors.joining("\n"))
-                + "\n" + result.warnings();
+        return result.failures().stream().flatMap(List::stream).collect(Collectors.joining("\n"))
+                + "\n" + result.session().warnings();
     }
 
     private static CheckedTheorem theorem(ModuleResult result, String name) {
-        return result.theorems().orElseThrow().theorems().stream().filter(each -> each.name().equals(name)).findFirst()
+        return result.proof().theorems().stream().filter(each -> each.name().equals(name)).findFirst()
                 .orElseThrow();
     }
 
@@ -94,7 +94,7 @@ class CitedTheoremsTest {
         ModuleResult result = prove(SUMS + COUNTS + theorems);
 
         assertThat(result.verdict()).as(report(result)).isEqualTo(ProofVerdict.PROVED);
-        assertThat(result.warnings()).noneMatch(warning -> warning.contains("ignored-citation"));
+        assertThat(result.session().warnings()).noneMatch(warning -> warning.contains("ignored-citation"));
     }
 
     /** Each theorem T is false. */
@@ -129,7 +129,7 @@ class CitedTheoremsTest {
                 THEOREM Moves == Fair => (x = 0 ~> x = 1)
                 THEOREM Needs == Spec => [](x < 4) BY False""");
 
-        assertThat(result.theorems().orElseThrow().theorems()).as(report(result))
+        assertThat(result.proof().theorems()).as(report(result))
                 .filteredOn(each -> each.isProved() && each.upTo().isEmpty()).extracting(CheckedTheorem::name)
                 .containsExactly("Begins", "True", "Moves");
         assertThat(result.verdict()).isEqualTo(ProofVerdict.REFUTED);
@@ -147,7 +147,7 @@ class CitedTheoremsTest {
                 THEOREM Other => [](x = x)
                 <1> QED BY PTL""");
 
-        assertThat(result.warnings()).as(report(result)).anyMatch(warning -> warning.contains("too large"));
+        assertThat(result.session().warnings()).as(report(result)).anyMatch(warning -> warning.contains("too large"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.synod.prove.language;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.prove.ProofVerdict;
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.language.CheckedLeaf.Standing;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ class CourseTheoremsTest {
     private static final Duration BRIEF = Duration.ofSeconds(1);
 
     private static CheckedProof check(Path module, List<Path> library, Duration limit) {
-        return new ProofChecker(new ModuleProofs.Settings(CACHE, limit, Duration.ZERO, null)).kernelOnly()
+        return new ProofChecker(new ProofSettings(CACHE, limit, Duration.ZERO, null)).kernelOnly()
                 .check(module, library, leaf -> { });
     }
 

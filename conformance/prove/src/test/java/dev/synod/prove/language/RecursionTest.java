@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.backends.Backends;
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.kernel.LeafProof;
 import dev.synod.prove.obligations.Leaf;
 import dev.synod.prove.obligations.Walk;
@@ -55,7 +56,7 @@ class RecursionTest {
                 Down_Measure(n) == n
                 THEOREM ASSUME step \\in 1..7, NEW n \\in Nat, n >= step PROVE Down(n) <=> ~Down(n - step) BY DEF Down""";
         Path cache = folder.resolve("cache");
-        ProofChecker checker = new ProofChecker(new ModuleProofs.Settings(cache, Duration.ofSeconds(2), Duration.ZERO, null,
+        ProofChecker checker = new ProofChecker(new ProofSettings(cache, Duration.ofSeconds(2), Duration.ZERO, null,
                 new Backends.Portfolio(Search.Attempt.ALL.subList(0, 1), false)));
         assertThat(checker.check(module(text), List.of(), leaf -> { }).verdict()).isEqualTo(ProofVerdict.PROVED);
 
@@ -100,7 +101,7 @@ class RecursionTest {
                 THEOREM outside[0] \\in BOOLEAN BY DEF outside
                 THEOREM whole[0] BY DEF whole
                 THEOREM Later(x) = x BY DEF Later""");
-        ProofChecker checker = new ProofChecker(new ModuleProofs.Settings(null, Duration.ofMillis(600), Duration.ZERO, null,
+        ProofChecker checker = new ProofChecker(new ProofSettings(null, Duration.ofMillis(600), Duration.ZERO, null,
                 new Backends.Portfolio(Search.Attempt.ALL.subList(0, 1), false)));
 
         assertThat(checker.check(module, List.of(), leaf -> { }).theorems()).hasSize(11).noneMatch(CheckedTheorem::isProved);
@@ -118,7 +119,7 @@ class RecursionTest {
                 Wrong_Measure(n) == n
                 THEOREM \\A n \\in Nat : Down(n + 1) = Down(n) BY DEF Down
                 THEOREM \\A n \\in Nat : Down(n) = Up(n) + Wrong(n) BY DEF Down, Pred, Up, Wrong""");
-        ProofChecker checker = new ProofChecker(new ModuleProofs.Settings(null, Duration.ofMillis(200), Duration.ofSeconds(4), null));
+        ProofChecker checker = new ProofChecker(new ProofSettings(null, Duration.ofMillis(200), Duration.ofSeconds(4), null));
 
         assertThat(report(checker.check(module, List.of(), leaf -> { }))).contains("It follows if you add: DEF Pred",
                 "Down(n) equals its definition if n \\in Nat", "use NatInduction", "decreases from Up(n) to Up(n + 1)", "Up_Measure(n)",

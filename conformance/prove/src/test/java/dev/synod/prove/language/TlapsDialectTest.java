@@ -3,6 +3,7 @@ package dev.synod.prove.language;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.tlc.UnusableInputException;
@@ -32,7 +33,7 @@ class TlapsDialectTest {
     }
 
     private CheckedProof check(String units, int milliseconds) throws IOException {
-        return new ProofChecker(new ModuleProofs.Settings(null, Duration.ofMillis(milliseconds), Duration.ZERO, null))
+        return new ProofChecker(new ProofSettings(null, Duration.ofMillis(milliseconds), Duration.ZERO, null))
                 .check(module(units), List.of(), leaf -> { }, session);
     }
 

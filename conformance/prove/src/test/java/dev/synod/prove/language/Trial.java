@@ -9,6 +9,7 @@ import dev.synod.prove.ProofResult;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
 import dev.synod.prove.backends.Backends.Portfolio;
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.entailment.Sorted;
 import dev.synod.prove.entailment.Translation;
@@ -224,15 +225,15 @@ final class Trial {
     private ProofChecker checker(Mode mode, long seed, Context context) {
         Search.Attempt attempt = Search.Attempt.ALL.get(Math.floorMod(seed, Search.Attempt.ALL.size()));
         return switch (mode) {
-            case UNSORTED -> new ProofChecker(new ModuleProofs.Settings(null, LIMIT, Duration.ZERO, null,
+            case UNSORTED -> new ProofChecker(new ProofSettings(null, LIMIT, Duration.ZERO, null,
                     new Portfolio(List.of(new Search.Attempt(attempt.style(), attempt.models(), context)), false)));
-            case RECURSIVE -> new ProofChecker(new ModuleProofs.Settings(null, recursiveLimit(), Duration.ZERO, null,
+            case RECURSIVE -> new ProofChecker(new ProofSettings(null, recursiveLimit(), Duration.ZERO, null,
                     new Portfolio(List.of(new Search.Attempt(attempt.style(), false, context)), false)));
             case WHOLE_RECURSIVE -> new ProofChecker().within(RECURSIVE_LIMIT.multipliedBy(3));
             case WHOLE_COUNTING -> new ProofChecker().within(COUNTING_LIMIT);
-            case SORTED -> new ProofChecker(new ModuleProofs.Settings(null, LIMIT.multipliedBy(20), Duration.ZERO, null,
+            case SORTED -> new ProofChecker(new ProofSettings(null, LIMIT.multipliedBy(20), Duration.ZERO, null,
                     new Portfolio(List.of(), true)));
-            case REFUTING -> new ProofChecker(new ModuleProofs.Settings(null, LIMIT, LIMIT.multipliedBy(6), null,
+            case REFUTING -> new ProofChecker(new ProofSettings(null, LIMIT, LIMIT.multipliedBy(6), null,
                     new Portfolio(List.of(), false)));
             default -> new ProofChecker().within(WHOLE_LIMIT);
         };

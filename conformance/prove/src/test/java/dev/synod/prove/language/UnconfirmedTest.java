@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.prove.ProofResult;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.reports.Outline;
 import dev.synod.prove.reports.Outline.Status;
 import dev.synod.prove.reports.ProofSession;
@@ -34,7 +35,7 @@ class UnconfirmedTest {
 
     private CheckedProof check(String units) throws IOException {
         Duration limit = Duration.ofSeconds(1);
-        return new ProofChecker(new ModuleProofs.Settings(null, limit, Duration.ZERO, null)).check(module(units), List.of(), leaf -> { },
+        return new ProofChecker(new ProofSettings(null, limit, Duration.ZERO, null)).check(module(units), List.of(), leaf -> { },
                 session);
     }
 

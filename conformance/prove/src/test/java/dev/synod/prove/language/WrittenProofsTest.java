@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.prove.BundledProofs;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.backends.Backends;
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.language.CheckedLeaf.Standing;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -240,7 +241,7 @@ class WrittenProofsTest {
                 THEOREM WrongIfExchanged == P /\\ vars' = <<y, x>> => P' OBVIOUS
                 THEOREM WrongForAHiddenDefinition == Inv /\\ UNCHANGED x => Inv' OBVIOUS
                 THEOREM WrongWithoutThePremise == ASSUME UNCHANGED vars, Inv => P PROVE P' OBVIOUS"""));
-        ProofChecker checker = new ProofChecker(new ModuleProofs.Settings(null, Duration.ofSeconds(10), Duration.ZERO, null,
+        ProofChecker checker = new ProofChecker(new ProofSettings(null, Duration.ofSeconds(10), Duration.ZERO, null,
                 new Backends.Portfolio(List.of(), false)));
 
         assertThat(checker.check(file, List.of(), leaf -> { }).theorems())

@@ -3,11 +3,11 @@ package dev.synod.prove.ranks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.prove.ProofVerdict;
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.entry.ModuleProver;
 import dev.synod.prove.entry.ModuleResult;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.reports.ProofSession;
-import dev.synod.prove.results.Judgement;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.sany.ProofReader;
 import java.io.IOException;
@@ -62,7 +62,7 @@ class FairStepProofsTest {
     }
 
     private ModuleResult prove(String units) throws IOException {
-        return new ModuleProver(new ProofChecker().remembering(folder.resolve("proofs")))
+        return new ModuleProver(ProofSettings.DEFAULT.remembering(folder.resolve("proofs")))
                 .prove(module(units), List.of(), new ProofSession(), leaf -> { }, obligation -> { });
     }
 
@@ -71,17 +71,17 @@ class FairStepProofsTest {
     void anImpossibleHypothesisIsUnknownUnlessItIsAccepted(String lemma) throws IOException {
         ModuleResult whole = prove(JOBS.formatted("Start(j) \\/ Finish(j)") + lemma);
         assertThat(whole.verdict()).isEqualTo(ProofVerdict.PROVED);
-        assertThat(whole.warnings()).isEmpty();
+        assertThat(whole.session().warnings()).isEmpty();
 
         ModuleResult lacking = prove(JOBS.formatted("Start(j)") + lemma);
         assertThat(lacking.verdict()).isEqualTo(ProofVerdict.UNKNOWN);
-        assertThat(lacking.failures(Judgement::story).toString())
+        assertThat(lacking.failures().toString())
                 .contains("the fair action `Finish(j)` has a step", "accept fairness-outside-next Spec `Finish(j)`");
 
         ModuleResult accepted = prove(JOBS.formatted("Start(j)") + lemma
                 + "\\* synod: accept fairness-outside-next Spec `Finish(j)`: it is meant");
         assertThat(accepted.verdict()).isEqualTo(ProofVerdict.PROVED);
-        assertThat(accepted.warnings()).singleElement().asString().contains("it is meant");
+        assertThat(accepted.session().warnings()).singleElement().asString().contains("it is meant");
     }
 
     @ParameterizedTest
@@ -92,6 +92,14 @@ class FairStepProofsTest {
         assertThat(new FairStepProofs(ProofReader.read(module, List.of()).resolved(), module, List.of(),
                 Duration.ofSeconds(1)).findings(statement -> Optional.empty()))
                 .hasSize(errors).allMatch(Finding::refuses);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Start(j) \\/ Finish(j), PROVED", "Start(j), UNKNOWN"})
+    void theReleasedCheckerGivesTheSameVerdict(String next, ProofVerdict verdict) throws IOException {
+        Path module = module(JOBS.formatted(next) + "LEMMA Written == Init => Invariant BY DEF Init, Invariant");
+
+        assertThat(new ProofChecker().check(module, List.of(), leaf -> { }).verdict()).isEqualTo(verdict);
     }
 
     @Test

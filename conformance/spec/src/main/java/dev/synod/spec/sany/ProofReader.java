@@ -25,14 +25,19 @@ public final class ProofReader {
      * @throws UnusableInputException if it does not parse
      */
     public static Read read(Path module, List<Path> library) {
+        return read(module, library, Overrides.NONE);
+    }
+
+    /** Reads a module with some definitions replaced in its resolved form. */
+    public static Read read(Path module, List<Path> library, Overrides overrides) {
         TlapsDialect dialect = new TlapsDialect();
         try {
             return SpecificationReader.withFiles(module, library, (name, files) -> dialect.parse(name, files, parsed -> new Read(
-                    SpecificationReader.of(module, files, parsed), ResolvedReader.resolve(parsed, files, Overrides.NONE, true),
+                    SpecificationReader.of(module, files, parsed), ResolvedReader.resolve(parsed, files, overrides, true),
                             dialect.warnings())));
         } catch (ResolutionException e) {
             throw new UnusableInputException(module.toString(), String.valueOf(e.getMessage()), "a module that the proof checker can read",
-                    "correct the module");
+                    e.isSyntax() ? "correct the module" : "correct the replacement");
         }
     }
 

@@ -17,11 +17,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -59,6 +61,7 @@ final class Resolver {
     private final Deque<Runnable> pending = new ArrayDeque<>();
     private final List<Definition> definitions = new ArrayList<>();
     private final Map<List<Object>, Definition> aliases = new HashMap<>();
+    private final Set<Symbol> declaredByNew = new HashSet<>();
 
     /** Something that introduces symbols, and the scope that has them. */
     record Scoped<T>(T value, Scope scope) {
@@ -173,6 +176,7 @@ final class Resolver {
         for (SemanticNode assumed : sequent.getAssumes()) {
             if (assumed instanceof NewSymbNode declaration) {
                 Declared symbol = Nodes.declared(declaration.getOpDeclNode(), modules.position(declaration.getOpDeclNode()));
+                declaredByNew.add(symbol);
                 hypotheses.add(new Expr.Hypothesis(symbol, declaration.getSet() == null ? null : expr(declaration.getSet(), scope)));
                 scope = scope.with(declaration.getOpDeclNode(), symbol);
             } else {
@@ -398,7 +402,7 @@ final class Resolver {
             for (int i = 0; i < substitutions.length; i++) {
                 OpDeclNode declaration = substitutions[i].getOp();
                 Expr replacement = expr(substitutions[i].getExpr(), scope);
-                if (!Exprs.free(replacement).isEmpty()) {
+                if (!Exprs.free(replacement).isEmpty() || mentionsNew(replacement)) {
                     Bound parameter = Nodes.bound(declaration);
                     instance.parameters.add(parameter);
                     instance.open.set(i);
@@ -414,6 +418,11 @@ final class Resolver {
         List<Expr> arguments = new ArrayList<>(scope.arguments());
         instance.open.stream().forEach(i -> arguments.add(expr(substitutions[i].getExpr(), scope)));
         return new Scope(instance, List.copyOf(arguments), scope.locals());
+    }
+
+    /** A sequent binds its NEW symbols, so the definitions of an instance must get them as arguments, like bound ones. */
+    private boolean mentionsNew(Expr expr) {
+        return expr instanceof Expr.Call call && declaredByNew.contains(call.symbol()) || expr.parts().stream().anyMatch(this::mentionsNew);
     }
 
     // Definitions

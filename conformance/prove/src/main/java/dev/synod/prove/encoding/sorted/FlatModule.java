@@ -55,7 +55,8 @@ public final class FlatModule {
         this(spec, syntax, Map.of());
     }
 
-    private FlatModule(ResolvedSpec spec, Specification syntax, Map<String, String> replaced) {
+    /** Flattens one that was resolved with some replacements. */
+    public FlatModule(ResolvedSpec spec, Specification syntax, Map<String, String> replaced) {
         this.replaced = Map.copyOf(replaced);
         this.spec = spec;
         this.syntax = syntax;
@@ -71,11 +72,14 @@ public final class FlatModule {
      */
     public static FlatModule read(Path module, List<Path> library, Map<String, String> replaced) {
         Specification syntax = SpecificationReader.read(module, library);
-        Overrides overrides = new Overrides(replaced.entrySet().stream()
-                .collect(Collectors.toMap(entry -> Overrides.Name.of(entry.getKey()), Map.Entry::getValue)), Set.of());
         List<Path> folders = SharedModules.library(module, library);
-        ResolvedSpec resolved = resolve(module.toString(), () -> ResolvedReader.read(module, folders, overrides, true));
+        ResolvedSpec resolved = resolve(module.toString(), () -> ResolvedReader.read(module, folders, overrides(replaced), true));
         return new FlatModule(TemporalTheorems.withInvariance(resolved), syntax, replaced);
+    }
+
+    public static Overrides overrides(Map<String, String> replaced) {
+        return new Overrides(replaced.entrySet().stream()
+                .collect(Collectors.toMap(entry -> Overrides.Name.of(entry.getKey()), Map.Entry::getValue)), Set.of());
     }
 
     /** Resolves a syntax tree whose files are not known. Positions then refer to its printed text. */

@@ -1,4 +1,4 @@
-package dev.synod.prove.language;
+package dev.synod.prove.entry;
 
 import dev.synod.prove.kernel.LeafProof;
 import dev.synod.prove.logic.Deadline;

@@ -1,6 +1,7 @@
-package dev.synod.prove.language;
+package dev.synod.prove.entry;
 
 import dev.synod.prove.backends.EarlyEnd;
+import dev.synod.prove.language.CheckedLeaf;
 import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.Leaf;
 import dev.synod.prove.obligations.Walk;

@@ -1,19 +1,22 @@
-package dev.synod.prove.language;
+package dev.synod.prove.entry;
 
 import dev.synod.files.OutputFile;
-import dev.synod.prove.Prover;
 import dev.synod.prove.backends.Backends;
 import dev.synod.prove.backends.EarlyEnd;
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.counterexamples.leaves.Refuter;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.entailment.Sorted;
 import dev.synod.prove.entailment.Translation;
+import dev.synod.prove.language.CheckedLeaf;
 import dev.synod.prove.language.CheckedLeaf.Standing;
+import dev.synod.prove.language.CheckedTheorem;
 import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Terms;
 import dev.synod.prove.logic.UnsupportedException;
 import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.Leaf;
+import dev.synod.prove.obligations.Scope;
 import dev.synod.prove.obligations.Walk;
 import dev.synod.prove.ranks.RankedLeaf;
 import dev.synod.prove.reports.Diagnosis;
@@ -64,9 +67,9 @@ final class ModuleProofs {
     private final Sorted sorted;
     private final Refuter refuter;
     private final Backends backends;
-    private final Settings settings;
+    private final ProofSettings settings;
     private final ExecutorService pool;
-    private final @Nullable ProofSession session;
+    private final ProofSession session;
     private final Map<Position, Walk.Theorem> theorems = new LinkedHashMap<>();
     private final Map<Position, List<Future<CheckedLeaf>>> started = new HashMap<>();
     /** The leaves that have been started, by their positions. */
@@ -78,6 +81,7 @@ final class ModuleProofs {
     private final Set<Position> automatic = new HashSet<>();
     /** The theorem that knows all earlier ones; null if there are none. */
     private final Walk.@Nullable Theorem last;
+    private final Scope end;
     private final Optional<TheoremCache> whole;
     private BiFunction<Diagnosis, Duration, EarlyEnd> early = EarlyEnd::new;
     private Observer observer = (theorem, number, result) -> { };
@@ -87,26 +91,7 @@ final class ModuleProofs {
         void checked(Walk.Theorem theorem, int number, CheckedLeaf result);
     }
 
-    /**
-     * How to check.
-     *
-     * @param limit     the processor time for proving a leaf
-     * @param diagnosis that for explaining why a leaf is not proved
-     * @param export    where to write the obligations as SMT-LIB; null for nowhere
-     */
-    record Settings(@Nullable Path cache, Duration limit, Duration diagnosis, @Nullable Path export, Backends.Portfolio portfolio) {
-        Settings(@Nullable Path cache, Duration limit, Duration diagnosis, @Nullable Path export) {
-            this(cache, limit, diagnosis, export, Backends.Portfolio.ALL);
-        }
-
-        /** Returns a prover of automatic theorems with the same cache, limit and standard of proof. */
-        Prover prover() {
-            Prover prover = (portfolio.sorted() ? new Prover() : new Prover().kernelOnly()).within(limit);
-            return cache == null ? prover : prover.remembering(cache);
-        }
-    }
-
-    ModuleProofs(ResolvedSpec spec, Specification syntax, Settings settings, ExecutorService pool, @Nullable ProofSession session) {
+    ModuleProofs(ResolvedSpec spec, Specification syntax, ProofSettings settings, ExecutorService pool, ProofSession session) {
         this.session = session;
         this.spec = spec;
         this.syntax = syntax;
@@ -119,7 +104,9 @@ final class ModuleProofs {
         backends = new Backends(sorted, refuter, settings.cache(), settings.limit(), settings.portfolio(),
                 settings.portfolio().attempts().size() > 1);
         byKernel = Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
-        Walk.theorems(spec).forEach(theorem -> theorems.put(theorem.source().position(), theorem));
+        List<Walk.Theorem> own = new ArrayList<>();
+        end = Walk.theorems(spec, own);
+        own.forEach(theorem -> theorems.put(theorem.source().position(), theorem));
         last = theorems.values().stream().reduce((earlier, later) -> later).orElse(null);
         whole = settings.cache() == null || settings.export() != null ? Optional.empty()
                 : Optional.of(new TheoremCache(settings.cache(), spec, syntax));
@@ -135,11 +122,12 @@ final class ModuleProofs {
         pool = full.pool;
         sorted = full.sorted;
         refuter = full.refuter;
-        settings = new Settings(full.settings.cache(), Collections.min(List.of(limit, full.settings.limit())), diagnosis, null,
+        settings = new ProofSettings(full.settings.cache(), Collections.min(List.of(limit, full.settings.limit())), diagnosis, null,
                 Backends.Portfolio.KERNEL);
         backends = new Backends(sorted, refuter, settings.cache(), settings.limit(), settings.portfolio(), true);
         byKernel = full.byKernel;
         last = full.last;
+        end = full.end;
         whole = full.whole;
     }
 
@@ -166,7 +154,21 @@ final class ModuleProofs {
 
     /** Returns a theorem of this module or an extended one as a fact. */
     Fact fact(Step theorem) {
-        return last().after().facts().stream().filter(fact -> fact.position().equals(theorem.position())).findFirst().orElseThrow();
+        return end.facts().stream().filter(fact -> fact.position().equals(theorem.position())).findFirst().orElseThrow();
+    }
+
+    Fact.Source source(Step theorem) {
+        return Objects.requireNonNull(fact(theorem).source());
+    }
+
+    /** Returns what is known at the end of the module. */
+    Scope end() {
+        return end;
+    }
+
+    /** Returns the cache's entry for a statement about the module that depends on no proof. */
+    Optional<Path> cacheEntry(String statement) {
+        return whole.map(cache -> cache.entry(statement));
     }
 
     /** Gives a theorem a single leaf, which is not tried and stands for its automatic proof. */
@@ -176,7 +178,7 @@ final class ModuleProofs {
             Leaf root = theorem.leaves().get(theorem.leaves().size() - 1);
             Leaf untried = new Leaf("", "", root.position(), root.scope(), List.of(), List.of(), Set.of(), Set.of(), root.goal(),
                     "It is proved automatically", true);
-            return new Walk.Theorem(theorem.source(), List.of(untried), theorem.after(), theorem.terms());
+            return new Walk.Theorem(theorem.source(), List.of(untried), theorem.terms());
         });
     }
 
@@ -288,7 +290,7 @@ final class ModuleProofs {
             }
             // An unnamed theorem is called by its line, which an edit may change.
             String key = theorem.replaceFirst(":\\d+$", "") + leaf.step();
-            Diagnosis.Result known = session == null ? null : session.recall(key, diagnosis).orElse(null);
+            Diagnosis.Result known = session.recall(key, diagnosis).orElse(null);
             if (known != null) {
                 return result.apply(failed(leaf, known), known.lines());
             }
@@ -297,7 +299,7 @@ final class ModuleProofs {
             if (basis == Backends.Basis.NONE) {
                 Diagnosis.Result failure = diagnosis.explain(backends.timedOut(leaf));
                 // A search that was cancelled says nothing about the leaf.
-                if (session != null && !pool.isShutdown()) {
+                if (!pool.isShutdown()) {
                     session.remember(key, diagnosis, failure);
                 }
                 return result.apply(failed(leaf, failure), failure.lines());
@@ -326,7 +328,7 @@ final class ModuleProofs {
     private Standing failed(Leaf leaf, Diagnosis.Result failure) {
         failure.repair().ifPresent(repair -> {
             repairable.add(origin(leaf.position()).toString());
-            if (session != null && leaf.what().isEmpty()) {
+            if (leaf.what().isEmpty()) {
                 repair.edit(leaf.position(), spec.text(leaf.position())).ifPresent(session::advise);
             }
         });
@@ -339,15 +341,21 @@ final class ModuleProofs {
     }
 
     /** Returns the result of a theorem in which the story of each proved leaf is its obligation. */
-    CheckedTheorem withObligations(Walk.Theorem theorem, CheckedTheorem result) {
+    CheckedTheorem withObligations(CheckedTheorem result) {
         List<CheckedLeaf> all = new ArrayList<>(result.leaves());
-        for (int i = 0; i < theorem.leaves().size(); i++) {
-            CheckedLeaf leaf = all.get(i);
-            if (leaf.standing() == Standing.PROVED) {
-                all.set(i, leaf.withStory(obligation(theorem.leaves().get(i))));
+        Position first = ProofSession.position(all.get(0).place());
+        List<Leaf> stated = theorems.values().stream().map(Walk.Theorem::leaves)
+                .filter(some -> some.get(0).position().equals(first)).findFirst().orElse(List.of());
+        for (int i = 0; i < stated.size(); i++) {
+            if (all.get(i).standing() == Standing.PROVED) {
+                all.set(i, with(all.get(i), Standing.PROVED, obligation(stated.get(i))));
             }
         }
         return new CheckedTheorem(result.name(), all, result.upTo());
+    }
+
+    static CheckedLeaf with(CheckedLeaf leaf, Standing standing, List<String> story) {
+        return new CheckedLeaf(leaf.theorem(), leaf.step(), leaf.place(), standing, story);
     }
 
     List<String> obligation(Leaf leaf) {
@@ -381,8 +389,7 @@ final class ModuleProofs {
         Duration tenth = Collections.max(List.of(GLANCE, settings.limit().dividedBy(10)));
         Duration limit = failed ? Collections.min(List.of(tenth, Duration.ofSeconds(1))) : tenth;
         List<String> texts = assumptions.stream().map(fact -> fact.label() + " " + spec.text(fact.position())).toList();
-        Optional<Path> searched =
-                whole.map(cache -> cache.entry("no contradiction " + List.of(tenth, settings.portfolio().sorted(), texts)));
+        Optional<Path> searched = cacheEntry("no contradiction " + List.of(tenth, settings.portfolio().sorted(), texts));
         if (searched.filter(Files::exists).isPresent()) {
             return List.of();
         } else if (!contradict(assumptions, limit)) {

@@ -1,4 +1,4 @@
-package dev.synod.prove.language;
+package dev.synod.prove.entry;
 
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.obligations.ConstantLemmas;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** How a theorem is proved. A wrong choice only loses the proof, since each method checks what it accepts. */
 @NullMarked
-enum ProofMethod {
+public enum ProofMethod {
     /** Its leaves are checked. */
     WRITTEN,
     /** It is proved from the module's invariant, and from what it cites. */
@@ -28,7 +28,7 @@ enum ProofMethod {
     /** It is {@code Invariant => Conjunct'}, which is no theorem, but tells the induction what to use. */
     HINT;
 
-    static ProofMethod of(ResolvedSpec spec, Step theorem, String invariant) {
+    public static ProofMethod of(ResolvedSpec spec, Step theorem, String invariant) {
         if (!(theorem.claim() instanceof Step.Assert claim) || isSpelledOut(theorem)) {
             return WRITTEN;
         }
@@ -37,7 +37,9 @@ enum ProofMethod {
         if (statement.is(Builtin.IMPLIES) && statement.parts().get(1).is(Builtin.PRIME)
                 && (isName(statement.parts().get(0), invariant)
                         || isName(statement.parts().get(0), ConstantLemmas.INVARIANT))) {
-            return HINT;
+            // A hint gets no verdict, so what the author may mean as a claim must not be taken for one.
+            boolean isLemmaWithBy = theorem.proof() != null && spec.text(theorem.position()).stripLeading().startsWith("LEMMA");
+            return isLemmaWithBy || !isOwn(spec, theorem) ? HINT : WRITTEN;
         } else if (!temporal && !isStepOfInduction(spec, statement, invariant)) {
             return WRITTEN;
         } else if (theorem.proof() == null) {
@@ -55,7 +57,7 @@ enum ProofMethod {
      * Returns whether one induction decides all that a module states. That includes the written proofs of its lemmas
      * about constants, which cannot depend on the induction.
      */
-    static boolean isOneInduction(ResolvedSpec spec, String invariant) {
+    public static boolean isOneInduction(ResolvedSpec spec, String invariant) {
         List<Step> own = spec.statements().stream().filter(step -> isOwn(spec, step)).toList();
         List<Step> theorems = own.stream().filter(step -> step.claim() instanceof Step.Assert).toList();
         boolean defined = spec.definition(invariant).isPresent();
@@ -92,6 +94,11 @@ enum ProofMethod {
 
     static boolean isTemporalLogic(Definition fact) {
         return fact.source().module().equals("TLAPS") && fact.source().name().matches("PTL|LS4T?");
+    }
+
+    /** Returns whether citing a fact takes more than one induction. */
+    public static boolean needsWrittenProofs(Definition fact) {
+        return isTemporalLogic(fact) || isTheoremAboutVariables(fact);
     }
 
     private static boolean isTheoremAboutVariables(Definition fact) {

@@ -1,6 +1,5 @@
-package dev.synod.prove.language;
+package dev.synod.prove.entry;
 
-import dev.synod.prove.Prover;
 import dev.synod.prove.solver.ProofCache;
 import dev.synod.spec.Specification;
 import dev.synod.spec.resolved.Position;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class TheoremCache {
-    private static final String PROVER = build(Prover.class) + build(Specification.class);
+    private static final String PROVER = build(TheoremCache.class) + build(Specification.class);
 
     private final Path folder;
     private final String context;

@@ -1,5 +1,8 @@
-package dev.synod.prove.language;
+package dev.synod.prove.entry;
 
+import dev.synod.prove.language.CheckedLeaf;
+import dev.synod.prove.language.CheckedProof;
+import dev.synod.prove.language.CheckedTheorem;
 import dev.synod.prove.obligations.Leaf;
 import dev.synod.prove.obligations.Walk;
 import dev.synod.prove.reports.ProofSession;
@@ -105,8 +108,11 @@ final class ProofProgress {
                 results.remove(whole);
             }
         }
-        return others.stream().flatMap(other -> other.leaves().stream()).map(leaf -> new Finding(FindingKind.LIMITED_CHECK, Severity.ERROR,
-                new Place(leaf.place().module() + ".tla", leaf.place().beginLine(), 0), String.join("\n", leaf.story()), "")).toList();
+        // The fairness has a finding of its own.
+        return others.stream().filter(other -> !other.name().equals(ProofRun.FAIRNESS))
+                .flatMap(other -> other.leaves().stream()).map(leaf -> new Finding(FindingKind.LIMITED_CHECK, Severity.ERROR,
+                        new Place(leaf.place().module() + ".tla", leaf.place().beginLine(), 0), String.join("\n", leaf.story()), ""))
+                .toList();
     }
 
     /** Returns the theorems as they stand. */

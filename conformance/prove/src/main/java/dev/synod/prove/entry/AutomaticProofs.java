@@ -1,15 +1,19 @@
-package dev.synod.prove.language;
+package dev.synod.prove.entry;
 
 import dev.synod.prove.Obligations;
-import dev.synod.prove.Prover;
+import dev.synod.prove.backends.InductionOptions;
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.language.CheckedLeaf.Standing;
+import dev.synod.prove.obligations.ConstantLemmas;
 import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.GivenLemmas;
 import dev.synod.prove.obligations.TemporalTheorems;
 import dev.synod.prove.obligations.Walk;
+import dev.synod.prove.obligations.induction.IgnoredCitations;
 import dev.synod.prove.obligations.induction.ProofModule;
+import dev.synod.prove.ranks.TemporalProofs;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
 import dev.synod.spec.Unit;
@@ -28,11 +32,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Proves the automatic theorems that stand among written ones.
+ * Proves the automatic theorems of a module.
  *
  * <p>An induction proves many theorems at once, so it must not use a lemma that rests on one of them. The theorems are
  * therefore put into stages: a stage may use only what rests on earlier stages alone. A result holds up to its
@@ -40,9 +46,14 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class AutomaticProofs {
+    private static final Judgement UNTRIED =
+            Judgement.unknown("this theorem", "It was not tried, because the proof has ended before");
+
     private final ModuleProofs module;
     private final ResolvedSpec spec;
-    private final Prover prover;
+    private final ProofSettings settings;
+    private final InductionOptions options;
+    private final boolean alone;
     private final String invariant;
     private final Path file;
     private final List<Path> folders;
@@ -50,6 +61,8 @@ final class AutomaticProofs {
     private final Map<Position, Integer> depths = new HashMap<>();
     /** The attempts at each stage. Each leaves out the theorems whose properties have failed in the one before. */
     private final Map<Integer, List<Stage>> stages = new TreeMap<>();
+    private @Nullable Consumer<Judgement> listener;
+    private boolean abandoned;
 
     /**
      * The result for one theorem.
@@ -70,13 +83,16 @@ final class AutomaticProofs {
     }
 
     /** Takes the hints and the automatic theorems from a module none of whose leaves has been started. */
-    AutomaticProofs(ModuleProofs module, Prover prover, Path file, List<Path> folders) {
+    AutomaticProofs(ModuleProofs module, ProofSettings settings, InductionOptions options, Path file,
+            List<Path> folders) {
         this.module = module;
-        this.prover = prover;
+        this.settings = settings;
+        this.options = options;
         this.file = file;
         this.folders = folders;
         spec = module.spec();
-        invariant = Obligations.invariant(prover);
+        invariant = options.invariant();
+        alone = isAlone(spec, invariant);
         spec.statements().forEach(step -> statements.put(step.position(), step));
         statements.forEach((position, step) -> {
             if (isHint(step)) {
@@ -87,15 +103,71 @@ final class AutomaticProofs {
         });
     }
 
+    ModuleProofs module() {
+        return module;
+    }
+
+    /** Returns whether the module is one automatic proof. It then claims all invariants that it inherits, too. */
+    boolean isAlone() {
+        return alone;
+    }
+
+    static boolean isAlone(ResolvedSpec spec, String invariant) {
+        return spec.definition(invariant).isPresent() && ProofMethod.isOneInduction(spec, invariant);
+    }
+
+    boolean infersTypes() {
+        return settings.portfolio().sorted();
+    }
+
+    /** Returns the statements that need a verdict, the module's own first. */
+    List<Fact.Source> claims() {
+        Stream<Step> inherited = spec.statements().stream()
+                .filter(step -> alone && !ProofMethod.isOwn(spec, step) && isAutomatic(step));
+        return Stream.concat(module.theorems().values().stream().filter(this::isClaimed).map(Walk.Theorem::source),
+                inherited.map(module::source)).toList();
+    }
+
+    /** A formula after USE is no claim of an automatic proof, which reports that it ignores it. */
+    boolean isClaimed(Walk.Theorem theorem) {
+        return !alone || Objects.requireNonNull(statements.get(theorem.source().position())).claim() instanceof Step.Assert;
+    }
+
+    List<Position> hints() {
+        return spec.statements().stream().filter(step -> ProofMethod.isOwn(spec, step) && isHint(step))
+                .map(Step::position).toList();
+    }
+
+    /**
+     * Runs the induction for a listener, which must get each obligation once, so there is no second attempt.
+     *
+     * @throws UnusableInputException if the module states no induction
+     */
+    void proveOnce(Consumer<Judgement> each) {
+        listener = each;
+        run(spec.statements().stream().filter(this::isAutomatic).mapToInt(this::stage).min().orElse(0));
+    }
+
+    /** Leaves the automatic theorems open without trying them. */
+    void abandon() {
+        abandoned = true;
+    }
+
+    /** Returns the module as each successful induction has seen it. */
+    Stream<FlatModule> provedViews() {
+        return stages.values().stream().flatMap(List::stream).filter(stage -> stage.induction().isProved())
+                .map(stage -> new FlatModule(stage.selection().view(), module.syntax()));
+    }
+
     /** Returns the results of the stages that have run. */
     List<InductionResult> results() {
         return stages.values().stream().flatMap(List::stream).map(Stage::whole).toList();
     }
 
-    /** Returns whether a checked theorem rests on a stage that may hold only for some of the allowed constants. */
-    boolean restrictsConstants(Position statement) {
-        return depth(statement) > 0 && (Obligations.isBounded(prover)
-                || results().stream().anyMatch(result -> !result.provisos().isEmpty()));
+    /** Returns whether a proved theorem is still untested, and holds for all constants that an instance may have. */
+    boolean needsTest(Position statement) {
+        boolean restricted = !options.sizes().isEmpty() || results().stream().anyMatch(result -> !result.provisos().isEmpty());
+        return !alone && options.replaced().isEmpty() && !(restricted && depth(statement) > 0);
     }
 
     /** Returns the result for the theorem with a statement; empty if it is not automatic. */
@@ -103,6 +175,8 @@ final class AutomaticProofs {
         Step theorem = statements.get(statement);
         if (theorem == null || !isAutomatic(theorem)) {
             return Optional.empty();
+        } else if (abandoned) {
+            return Optional.of(new Outcome(List.of(UNTRIED), List.of(), false, List.of()));
         }
         Stage stage = run(stage(theorem)).stream().filter(attempt -> attempt.members().contains(theorem))
                 .reduce((earlier, later) -> later).orElseThrow();
@@ -115,7 +189,7 @@ final class AutomaticProofs {
 
     /** Runs the induction for which the module has hints, even if none of its own theorems has asked for it. */
     void followHints() {
-        if (spec.statements().stream().anyMatch(step -> ProofMethod.isOwn(spec, step) && isHint(step))) {
+        if (!abandoned && !hints().isEmpty()) {
             run(0);
         }
     }
@@ -138,30 +212,27 @@ final class AutomaticProofs {
                 own.clear();
             }
         }
-        Judgement untried = Judgement.unknown("this theorem", "It was not tried, because the proof has ended before");
-        return Stream.concat(induction.stream(), Stream.of(untried)).toList();
+        return Stream.concat(induction.stream(), Stream.of(UNTRIED)).toList();
     }
 
     private ProofMethod method(Step step) {
-        ProofMethod method = spec.definition(invariant).isEmpty() || GivenLemmas.isBundled(step) ? ProofMethod.WRITTEN
+        return spec.definition(invariant).isEmpty() || GivenLemmas.isBundled(step) ? ProofMethod.WRITTEN
                 : ProofMethod.of(spec, step, invariant);
-        // A hint gets no verdict, so what the author may mean as a claim must not be taken for one.
-        return method == ProofMethod.HINT && ProofMethod.isOwn(spec, step) && isClaim(step) ? ProofMethod.WRITTEN : method;
-    }
-
-    private boolean isClaim(Step step) {
-        return step.proof() == null || spec.text(step.position()).stripLeading().startsWith("THEOREM");
     }
 
     private boolean isHint(Step step) {
         return method(step) == ProofMethod.HINT;
     }
 
+    boolean isAutomatic(Position statement) {
+        return statements.containsKey(statement) && isAutomatic(statements.get(statement));
+    }
+
     private boolean isAutomatic(Step step) {
         ProofMethod method = method(step);
         if (!ProofMethod.isOwn(spec, step)) {
             return method == ProofMethod.AUTOMATIC && GivenLemmas.statement(step).level() == Level.TEMPORAL
-                    && isOnlyStated(step)
+                    && (alone || isOnlyStated(step))
                     && (!TemporalTheorems.includes(step) || TemporalTheorems.claimed(spec).contains(step));
         }
         return method == ProofMethod.AUTOMATIC || method == ProofMethod.EITHER && !hasProvedLeaves(step);
@@ -212,7 +283,8 @@ final class AutomaticProofs {
     /** A stage repeats the invariants of the earlier ones, because its induction may need what they cite. */
     private boolean isMember(Step step, int number) {
         if (step.claim() instanceof Step.Use use) {
-            return !use.hide() && (ProofMethod.isOwn(spec, step) || spec.definition(invariant)
+            boolean counts = !use.hide() || alone || !use.evidence().definitions().isEmpty();
+            return counts && (ProofMethod.isOwn(spec, step) || spec.definition(invariant)
                     .filter(found -> found.position().module().equals(step.position().module())).isPresent());
         }
         return isHint(step) || isAutomatic(step)
@@ -231,7 +303,7 @@ final class AutomaticProofs {
         Stage first = prove(number, members);
         List<Step> rest = members.stream()
                 .filter(step -> !ProofMethod.isOwn(spec, step) || !statesAFailedProperty(first, step)).toList();
-        if (rest.size() == members.size() || rest.stream().noneMatch(this::isAutomatic)) {
+        if (listener != null || rest.size() == members.size() || rest.stream().noneMatch(this::isAutomatic)) {
             return List.of(first);
         }
         Stage failed = new Stage(first.selection(), members, first.induction(), first.induction());
@@ -260,13 +332,30 @@ final class AutomaticProofs {
         List<InductionResult> induction = new ArrayList<>();
         InductionResult whole;
         try {
-            whole = Obligations.proveAssumingLemmas(prover, new FlatModule(selection.view(), module.syntax()), file,
-                    folders, selection.assumesInvariants(), induction::add);
+            FlatModule view = new FlatModule(selection.view(), module.syntax(), options.replaced());
+            whole = Obligations.proveAssumingLemmas(settings, options, view, file, folders, selection.assumesInvariants(),
+                    listener == null ? obligation -> { } : listener, induction::add);
+            whole = whole.afterFindings(IgnoredCitations.of(view, invariant)).plusNotes(notes(whole));
         } catch (UnusableInputException e) {
+            if (listener != null) {
+                throw e;
+            }
             induction.clear();
             whole = InductionResult.of(spec.name(),
                     List.of(Judgement.unknown("the automatic proof", String.valueOf(e.getMessage()))));
         }
         return new Stage(selection, members, induction.isEmpty() ? whole : induction.get(induction.size() - 1), whole);
+    }
+
+    /** Returns what the module has and its inductions leave out. */
+    private List<String> notes(InductionResult result) {
+        List<String> notes = new ArrayList<>();
+        List<String> uncited = ConstantLemmas.uncited(spec);
+        if (!result.isProved() && !uncited.isEmpty()) {
+            notes.add("The induction uses only cited lemmas. If it needs the others, add: USE " + String.join(", ", uncited));
+        }
+        notes.addAll(TemporalProofs.unused(spec));
+        notes.addAll(TemporalProofs.unchecked(spec));
+        return notes;
     }
 }

@@ -1,8 +1,8 @@
-package dev.synod.prove.language;
+package dev.synod.prove.entry;
 
-import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofVerdict;
-import dev.synod.prove.Prover;
+import dev.synod.prove.backends.InductionOptions;
+import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.inference.ExclusionSearch;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.obligations.Leaf;
@@ -17,7 +17,6 @@ import dev.synod.prove.reports.StepStatus.Obligation;
 import dev.synod.prove.reports.StepStatus.Status;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
-import dev.synod.prove.search.Search;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
@@ -43,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A {@link LiveProof} that keeps the results of its leaves from one edit to the next. */
 @NullMarked
-final class IncrementalProof implements LiveProof {
+public final class IncrementalProof implements LiveProof {
     private static final Duration GRACE = Duration.ofSeconds(1);
     /** A session keeps every failure that it has seen, so it is replaced after so many checks. */
     private static final int SESSION_CHECKS = 100;
@@ -59,7 +58,7 @@ final class IncrementalProof implements LiveProof {
     private record FailedInduction(List<String> code, Status status, List<String> lines) { }
 
     /** Takes a folder for the proofs that are found, and the time for a leaf. */
-    IncrementalProof(Path cache, Duration limit) {
+    public IncrementalProof(Path cache, Duration limit) {
         this.cache = cache;
         this.limit = limit;
     }
@@ -70,41 +69,41 @@ final class IncrementalProof implements LiveProof {
         if (++checks % SESSION_CHECKS == 0) {
             session = new ProofSession(true);
         }
-        ExecutorService pool = Search.pool();
-        try {
-            ModuleProofs.Settings settings = new ModuleProofs.Settings(cache, limit, limit, null);
-            ProofRun run = new ProofRun(module, List.of(), read, settings, settings.prover(), pool, leaf -> { }, session);
-            FairnessCheck fairness = new FairnessCheck(module, List.of(), read, settings);
+        // Only the first failure of an automatic proof is shown.
+        boolean whole = !AutomaticProofs.isAlone(read.resolved(), ProofModule.INVARIANT);
+        ProofModules modules = new ProofModules(module, List.of(), read, ProofSettings.DEFAULT.within(limit).remembering(cache),
+                InductionOptions.of(ProofModule.INVARIANT, whole), session);
+        ExecutorService pool = modules.pool;
+        ModuleProofs root = modules.root().module();
+        try (modules) {
+            ProofRun run = new ProofRun(modules, leaf -> { }, obligation -> { });
             if (!run.refusals().isEmpty()) {
                 return run.refusals();
-            } else if (ProofMethod.isOneInduction(read.resolved(), ProofModule.INVARIANT)) {
-                return induction(module, run.root().spec(), fairness, listener);
+            } else if (run.isByObligations()) {
+                return induction(module, root.spec(), run, listener);
             }
-            ProofProgress progress = new ProofProgress(run.root());
+            ProofProgress progress = new ProofProgress(root);
             Runnable changed = () -> listener.accept(progress::steps);
             LeafHistory known = history.next();
             history = known;
-            new BriefPass(run.root(), pool, progress, known, changed).run(line);
-            run.root().observe((theorem, number, result) -> {
+            new BriefPass(root, pool, progress, known, changed).run(line);
+            root.observe((theorem, number, result) -> {
                 // A search that was cancelled says nothing about the leaf.
                 if (!pool.isShutdown()) {
                     Leaf leaf = theorem.leaves().get(number);
-                    Obligation shown = ProofProgress.obligation(run.root(), leaf, result, session);
+                    Obligation shown = ProofProgress.obligation(root, leaf, result, session);
                     known.add(leaf, shown);
                     progress.put(theorem, number, shown);
                     changed.run();
                 }
             });
-            CheckedProof proof = run.check();
-            List<Finding> findings = new ArrayList<>(progress.end(run.root(), proof, session));
+            ModuleResult checked = run.check();
+            List<Finding> findings = new ArrayList<>(progress.end(root, checked.proof(), session));
             List<StepStatus> steps = progress.steps();
             listener.accept(() -> steps);
-            findings.addAll(session.findings());
-            findings.addAll(conclusion(proof.verdict() == ProofVerdict.PROVED, fairness, !session.unconfirmed().isEmpty(),
-                    proof.rests()));
+            findings.addAll(conclusion(run, checked));
             return findings;
         } finally {
-            pool.shutdownNow();
             // A leaf of this text must not write to the session during the next check.
             Thread.interrupted();
             if (!pool.awaitTermination(GRACE.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -113,8 +112,7 @@ final class IncrementalProof implements LiveProof {
         }
     }
 
-    private List<Finding> induction(Path module, ResolvedSpec spec, FairnessCheck fairness,
-            Consumer<Supplier<List<StepStatus>>> listener) {
+    private List<Finding> induction(Path module, ResolvedSpec spec, ProofRun run, Consumer<Supplier<List<StepStatus>>> listener) {
         List<Place> theorems = Stream.concat(SafetyClaim.of(spec).stream().map(SafetyClaim::position), TemporalTheorems.claimed(spec)
                 .stream().map(Step::position))
                 .filter(at -> at.module().equals(spec.name())).map(Position::place).distinct().toList();
@@ -123,8 +121,8 @@ final class IncrementalProof implements LiveProof {
         List<StepStatus> meanwhile = failed != null && failed.code().equals(code) ? marked(theorems, failed.status(), failed.lines())
                 : marked(theorems, Status.PENDING, List.of(ProofProgress.WAITING));
         listener.accept(() -> meanwhile);
-        InductionResult result = Obligations.prove(new Prover().within(limit).remembering(cache).untilFailure(), module, List.of(),
-                each -> { });
+        ModuleResult checked = run.check();
+        InductionResult result = checked.obligations();
         Status status = result.isRefuted() ? Status.WRONG : !result.isProved() ? Status.OPEN
                 : result.isUnconfirmed() ? Status.UNCONFIRMED : Status.PROVED;
         List<String> lines = result.firstFailure().map(Judgement::story)
@@ -141,8 +139,7 @@ final class IncrementalProof implements LiveProof {
                     .filter(body -> body.position().module().equals(spec.name())).map(body -> new NewConjunct(body, found.clause()));
             listener.accept(() -> marked(theorems.isEmpty() ? List.of(Place.NONE) : theorems, status, longer, fix));
         });
-        return Stream.of(result.findings(), Finding.each(FindingKind.CHECKER_NOTE, result.notes()),
-                conclusion(result.isProved(), fairness, result.isUnconfirmed(), result.rests())).flatMap(List::stream).toList();
+        return Stream.concat(Finding.each(FindingKind.CHECKER_NOTE, result.notes()).stream(), conclusion(run, checked).stream()).toList();
     }
 
     private static List<StepStatus> marked(List<Place> theorems, Status status, List<String> lines) {
@@ -153,10 +150,12 @@ final class IncrementalProof implements LiveProof {
         return theorems.stream().map(at -> StepStatus.of(at, List.of(new Obligation(at, status, lines, fix)), List.of())).toList();
     }
 
-    /** Returns the findings about the fair actions of a proved module, and the verdict. */
-    private static List<Finding> conclusion(boolean proved, FairnessCheck fairness, boolean unconfirmed, List<String> rests) {
-        List<Finding> findings = new ArrayList<>(proved ? fairness.findings() : List.of());
-        findings.add(summary(proved && findings.stream().noneMatch(Finding::refuses), unconfirmed, rests));
+    /** Returns the findings about the module and those that it cites, and the verdict. */
+    private List<Finding> conclusion(ProofRun run, ModuleResult result) {
+        List<Finding> findings = new ArrayList<>(session.findings());
+        findings.addAll(run.refusals());
+        result.elsewhere().forEach(leaf -> findings.add(Finding.of(FindingKind.LIMITED_CHECK, String.join("\n", ModuleResult.lines(leaf)))));
+        findings.add(summary(result.verdict() == ProofVerdict.PROVED, !session.unconfirmed().isEmpty(), result.obligations().rests()));
         return findings;
     }
 

@@ -1,0 +1,290 @@
+package dev.synod.prove.entry;
+
+import dev.synod.prove.ProofVerdict;
+import dev.synod.prove.instance.OwnModels;
+import dev.synod.prove.instance.ProofChecks;
+import dev.synod.prove.instance.SafetyClaim;
+import dev.synod.prove.language.CheckedLeaf;
+import dev.synod.prove.language.CheckedLeaf.Standing;
+import dev.synod.prove.language.CheckedProof;
+import dev.synod.prove.language.CheckedTheorem;
+import dev.synod.prove.logic.Op;
+import dev.synod.prove.logic.Term;
+import dev.synod.prove.logic.Terms;
+import dev.synod.prove.obligations.ConstantLemmas;
+import dev.synod.prove.obligations.Fact;
+import dev.synod.prove.obligations.IgnoredModules;
+import dev.synod.prove.obligations.ImpureOperators;
+import dev.synod.prove.obligations.TemporalTheorems;
+import dev.synod.prove.obligations.Walk;
+import dev.synod.prove.obligations.induction.ProofModule;
+import dev.synod.prove.ranks.FairStepProofs;
+import dev.synod.prove.reports.ProofSession;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
+import dev.synod.spec.Module;
+import dev.synod.spec.Origin;
+import dev.synod.spec.Unit;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
+import dev.synod.spec.resolved.Symbol;
+import dev.synod.spec.sany.SpecificationReader;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of the prover: it asks the {@link ProofRecord} for each theorem of the root, checks the module as a whole,
+ * and lets no result out that {@link RecordCheck} has not seen.
+ */
+@NullMarked
+final class ProofRun {
+    static final String CONSISTENCY = "The consistency of the assumptions";
+    static final String FAIRNESS = "The fairness";
+    private static final String FINAL_CHECK = "The final check";
+    private static final String INNER = "Theorems of an inner module are not checked. Move the module to a file of its own";
+
+    private final ProofModules modules;
+    private final AutomaticProofs root;
+    private final ResolvedSpec spec;
+    private final Module tree;
+    private final ProofSession session;
+    private final boolean byObligations;
+    private final Consumer<Judgement> listener;
+    private final LeafResults leaves;
+    private final ProofRecord record;
+    /** The root's theorems in order, then inherited ones, then failed checks. The verdict depends on this alone. */
+    private final List<CheckedTheorem> results = new ArrayList<>();
+    /** The same for a report by obligations: one of these has failed if and only if one of the results has. */
+    private final List<Judgement> obligations = new ArrayList<>();
+    /** The findings that are errors. Each becomes a failed result. */
+    private final List<Finding> refusals = new ArrayList<>();
+
+    /** Takes the listeners of {@link ModuleProver#prove}. */
+    ProofRun(ProofModules modules, Consumer<CheckedLeaf> eachLeaf, @Nullable Consumer<Judgement> eachObligation) {
+        this.modules = modules;
+        root = modules.root();
+        spec = modules.read.resolved();
+        tree = modules.read.syntax().module();
+        session = modules.session;
+        byObligations = eachObligation != null && ProofMethod.isOneInduction(spec, modules.options.invariant());
+        listener = byObligations ? Objects.requireNonNull(eachObligation) : obligation -> { };
+        leaves = new LeafResults(modules, byObligations ? leaf -> { } : eachLeaf);
+        record = new ProofRecord(modules, leaves);
+        session.begin(modules.read.warnings());
+        // Fairness matters to all theorems about behaviours but those of the form Spec => []P.
+        note(ProofChecks.of(spec, modules.rootFile, modules.folders.stream().skip(1).toList(),
+                !TemporalTheorems.claimed(spec).isEmpty()));
+        root.module().theorems().values().forEach(this::noteImpureOperators);
+    }
+
+    private void note(List<Finding> findings) {
+        findings.stream().filter(Finding::refuses).forEach(refusals::add);
+        session.warn(findings.stream().filter(finding -> !finding.refuses()).toList());
+    }
+
+    /** Warns of each operator that a model checker reads differently, at the first theorem that depends on it. */
+    private void noteImpureOperators(Walk.Theorem theorem) {
+        List<Term> formulas = theorem.leaves().stream().flatMap(leaf -> leaf.formulas().stream()).distinct().toList();
+        for (String name : ImpureOperators.in(Terms.of(Op.TUPLE, formulas))) {
+            if (record.rests.add(name + " as a fixed function")) {
+                note(List.of(Finding.of(FindingKind.IMPURE_OPERATOR, Place.of(theorem.source().position()),
+                        "the proof treats " + name + " as a fixed function, but a model checker may give it another value at each call",
+                        "Write a choice with \\E, and keep a changing value in a variable")));
+            }
+        }
+    }
+
+    List<Finding> refusals() {
+        return refusals;
+    }
+
+    boolean isByObligations() {
+        return byObligations;
+    }
+
+    ModuleResult check() {
+        if (!refusals.isEmpty()) {
+            refusals.forEach(error -> fail("The module", tree.origin(), error.toString()));
+            return result(List.of());
+        }
+        root.module().theorems().values().stream().filter(root::isClaimed).forEach(root.module()::start);
+        List<ProofEntry> reported = byObligations ? reportInduction() : List.of();
+        List<ProofEntry> entries = root.claims().stream().flatMap(claim -> record.entry(root, claim).stream()).toList();
+        entries.forEach(entry -> results.add(entry.result()));
+        root.followHints();
+        List<String> remaining = leaves.remaining(root.results());
+        if (!remaining.isEmpty()) {
+            results.add(failed("The induction", tree.origin(), String.join("\n    ", remaining)));
+        }
+        reportOthers(entries, reported);
+        tree.units(Unit.Nested.class).flatMap(Unit.Nested::theorems).forEach(theorem -> fail(
+                theorem.named().orElse(spec.name() + ":" + theorem.origin().beginLine()), theorem.origin(), INNER));
+        checkConsistency();
+        checkFairness();
+        List<String> faults = finalCheck().covering(tree, entries, root.hints()).faults(entries);
+        if (!faults.isEmpty()) {
+            results.replaceAll(theorem -> !theorem.upTo().isEmpty() ? theorem
+                    : new CheckedTheorem(theorem.name(), theorem.leaves(), Set.of("the final check")));
+            faults.forEach(fault -> fail(FINAL_CHECK, tree.origin(), fault));
+        }
+        return result(faults.isEmpty() ? entries : List.of());
+    }
+
+    InductionResult checkLemmas() {
+        List<ProofEntry> lemmas = reportLemmas();
+        finalCheck().faults(lemmas).forEach(fault -> fail(FINAL_CHECK, tree.origin(), fault));
+        return InductionResult.of(spec.name(), obligations);
+    }
+
+    private RecordCheck finalCheck() {
+        return new RecordCheck(modules.all().stream().map(AutomaticProofs::module).toList(), record.rests);
+    }
+
+    /** A proved obligation cannot say that it rests on an open lemma, so the lemmas come first. Returns their entries. */
+    private List<ProofEntry> reportInduction() {
+        if (!modules.read.warnings().isEmpty()) {
+            // This refuses the text that only TLAPS accepts.
+            SpecificationReader.read(modules.rootFile, modules.folders);
+        }
+        List<ProofEntry> lemmas = reportLemmas();
+        if (obligations.stream().allMatch(Judgement::isProved)) {
+            root.proveOnce(listener);
+        } else {
+            root.abandon();
+        }
+        return lemmas;
+    }
+
+    private List<ProofEntry> reportLemmas() {
+        List<Step> lemmas = Stream.concat(ConstantLemmas.cited(spec).stream(), ConstantLemmas.written(spec).stream())
+                .distinct().sorted(Comparator.comparingInt(spec.statements()::indexOf)).toList();
+        List<ProofEntry> entries = new ArrayList<>();
+        for (Step lemma : lemmas) {
+            String title = "the lemma " + (lemma.name() == null ? "at " + lemma.position() : lemma.name().name());
+            Optional<ProofEntry> entry = record.cited(root.module().source(lemma), root).proof()
+                    .filter(found -> !found.unconfirmed());
+            entry.ifPresent(entries::add);
+            report(entry.map(found -> judgement(title, found.result()))
+                    .orElse(Judgement.unknown(title, "It has no proof that the kernel confirms for these definitions")));
+        }
+        return entries;
+    }
+
+    /** Adds the obligations of the inductions, and one for each theorem whose result these do not give. */
+    private void reportOthers(List<ProofEntry> entries, List<ProofEntry> reported) {
+        // A theorem that was meant as written keeps its verdict, even if its automatic proof has a counterexample.
+        boolean refuted = proof().verdict() == ProofVerdict.REFUTED;
+        root.results().stream().flatMap(result -> result.obligations().stream())
+                .map(one -> one.isRefuted() && !refuted ? Judgement.unknown(one.name(), one.reason()) : one)
+                .forEach(obligations::add);
+        for (ProofEntry entry : entries) {
+            boolean covered = entry.automatic() ? byObligations && (entry.holds() || !entry.result().isProved())
+                    : reported.stream().anyMatch(lemma -> lemma.position().equals(entry.position()));
+            if (!covered) {
+                String name = spec.statements().stream().filter(step -> step.position().equals(entry.position()))
+                        .map(ProofModule::name).findFirst().orElseThrow();
+                report(byObligations && !entry.automatic() ? Judgement.unknown(name, "It " + ProofModule.OTHER_FORM)
+                        : judgement(name, entry.result()));
+            }
+        }
+    }
+
+    private Judgement judgement(String title, CheckedTheorem theorem) {
+        Stream<List<String>> cited = leaves.elsewhere.stream().map(leaf -> theorem.upTo()
+                .contains(leaf.theorem() + " of " + leaf.place().module()) ? ModuleResult.lines(leaf) : List.of());
+        List<String> lines = Stream.concat(ModuleResult.failures(theorem), cited).flatMap(List::stream).toList();
+        boolean wrong = theorem.leaves().stream().anyMatch(leaf -> leaf.standing() == Standing.WRONG);
+        Judgement.Status failure = wrong ? Judgement.Status.REFUTED : Judgement.Status.UNKNOWN;
+        return Judgement.of(title, lines.isEmpty() ? Judgement.Status.PROVED : failure, String.join("\n", lines));
+    }
+
+    private void checkConsistency() {
+        record.assumptions.forEach((module, facts) -> {
+            boolean failed = !results.stream().allMatch(CheckedTheorem::isProved);
+            List<Fact> contradictory = module.contradictory(List.copyOf(facts), failed);
+            if (!contradictory.isEmpty()) {
+                fail(CONSISTENCY, ModuleProofs.origin(contradictory.get(0).position()),
+                        "The assumptions that the proofs use contradict each other, so anything would follow from them: "
+                                + String.join(", ", contradictory.stream().map(ProofRun::named).toList()));
+            }
+        });
+        modules.conflicts().forEach(why -> fail(CONSISTENCY, tree.origin(), why));
+    }
+
+    private static String named(Fact assumption) {
+        return assumption.label().isEmpty() ? assumption.position().toString() : assumption.label();
+    }
+
+    /** A proved module may be vacuous if a fair action has a step that the next-state relation lacks. */
+    private void checkFairness() {
+        if (proof().verdict() == ProofVerdict.PROVED) {
+            note(new FairStepProofs(spec, modules.rootFile, modules.folders, modules.settings.limit())
+                    .findings(root.module()::cacheEntry));
+            refusals.forEach(error -> fail(FAIRNESS, tree.origin(), error.toString()));
+        }
+    }
+
+    private void fail(String name, Origin place, String why) {
+        results.add(failed(name, place, why));
+        report(Judgement.unknown(name, why));
+    }
+
+    private CheckedTheorem failed(String name, Origin place, String why) {
+        return new CheckedTheorem(name, List.of(leaves.unchecked(name, place, why)), Set.of());
+    }
+
+    private void report(Judgement obligation) {
+        obligations.add(obligation);
+        listener.accept(obligation);
+    }
+
+    private CheckedProof proof() {
+        return new CheckedProof(spec.name(), results, List.copyOf(record.rests));
+    }
+
+    private ModuleResult result(List<ProofEntry> entries) {
+        modules.all().stream().flatMap(module -> module.results().stream()).forEach(induction -> {
+            // The solver comes first, and every report names it.
+            induction.rests().stream().skip(1).forEach(record.rests::add);
+            induction.unconfirmed().forEach(session::unconfirmed);
+        });
+        session.unconfirmed().forEach(part -> record.rests.add(part.message()));
+        record.rests.addAll(IgnoredModules.of(spec, modules.rootFile, modules.folders));
+        session.warn(modelFailures(entries));
+        session.warn(ofInductions(InductionResult::findings));
+        InductionResult listed = new InductionResult(spec.name(), obligations, ofInductions(InductionResult::rests),
+                session.unconfirmed(), session.findings(), ofInductions(InductionResult::notes),
+                spec.constants().stream().map(Symbol::name).toList(), ofInductions(InductionResult::provisos));
+        return new ModuleResult(modules.rootFile, proof(), entries, leaves.elsewhere, root.results(),
+                listed.plusRests(List.copyOf(record.rests)), byObligations, session);
+    }
+
+    private <T> List<T> ofInductions(Function<InductionResult, List<T>> part) {
+        return root.results().stream().flatMap(result -> part.apply(result).stream()).distinct().toList();
+    }
+
+    /** Returns why model checking fails although an invariant is proved. */
+    private List<Finding> modelFailures(List<ProofEntry> entries) {
+        List<Position> invariants = SafetyClaim.of(spec).stream().map(SafetyClaim::position).toList();
+        if (!modules.options.keepsDefinitions() || entries.stream().filter(entry -> entry.result().isProved())
+                .noneMatch(entry -> entry.automatic() || invariants.contains(entry.position()))) {
+            return List.of();
+        }
+        List<Finding> failures = OwnModels.failures(spec, modules.rootFile, modules.folders);
+        return !failures.isEmpty() ? failures : leaves.assertions.stream().limit(1).map(failure -> Finding.of(FindingKind.FAILING_MODEL,
+                Place.of(spec.name() + ".tla"), failure, "A proof does not show that assertions hold. Run synod check")).toList();
+    }
+}
