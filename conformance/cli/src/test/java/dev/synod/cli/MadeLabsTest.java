@@ -47,6 +47,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * In the labs that are made of an algorithm, the reference gets all points, the starter none, and each mutant loses some. The system
@@ -170,9 +172,10 @@ class MadeLabsTest {
                 .contains("ASSUME K * K \\in Nat\n", "ASSUME Grows == \\A n \\in Nat : n + 1 \\in Nat\n").doesNotContain("PROVE", "BY");
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"", "LEMMA Falls == ASSUME x \\in Nat, Step PROVE x' < x BY DEF Step"})
     @Tag("sweep")
-    void aProofLabAsksForARefinementAndForLiveness() throws Exception {
+    void aProofLabAsksForARefinementAndForLiveness(String lemma) throws Exception {
         Path specs = folder.resolve("own");
         OutputFile.writeString(specs.resolve("down/Down.cfg"), "SPECIFICATION Spec");
         OutputFile.writeString(specs.resolve("down/Down.tla"), """
@@ -201,9 +204,10 @@ class MadeLabsTest {
                 Ends_Rank == x
                 THEOREM Spec => [](x < 4)
                 THEOREM Spec => F!Spec
+                %s
                 THEOREM FairSpec => Ends
                 ====
-                """);
+                """.formatted(lemma));
         Subject subject = Subject.of("down", specs);
         Lab lab = written(ProveLab.of(subject), subject, "prove");
 

@@ -60,15 +60,27 @@ record InductionRun(ProofSettings settings, InductionOptions options, FlatModule
                     .search(settings.limit()).values());
         }
         InductionResult result = proof.prove(options.whole(), one -> {
-            if (!options.whole() || !one.isUndecided()) {
+            boolean mayChange = one.status() == Judgement.Status.MIXED_TYPES || options.whole() && one.isUndecided();
+            if (!mayChange) {
                 each.accept(one);
             }
         });
+        List<Judgement> doubts =
+                result.obligations().stream().filter(one -> one.status() == Judgement.Status.MIXED_TYPES).toList();
+        boolean onlyDoubts = !doubts.isEmpty()
+                && result.obligations().stream()
+                        .allMatch(one -> one.isProved() || one.isUndecided() || doubts.contains(one));
+        // If the kernel fails too, the doubt is the better explanation.
+        if (onlyDoubts && kernel(induction()).prove("", settings.cache(), false, one -> { }).isProved()) {
+            return byKernel("a value has mixed types where " + doubts.get(0).name());
+        }
+        doubts.forEach(each);
         result = options.whole() ? confirmation.completed(result, each) : result;
         result = Retesting.consistent(explained(result, Kinds.admissible(induction)), induction, module, library, each);
         boolean kernelOnly = !settings.portfolio().sorted();
         result = tested(result, induction, kernelOnly);
-        result = kernelOnly ? confirmation.required(result, each) : confirmation.attempted(result, module, library, each);
+        result = kernelOnly ? confirmation.required(result, each)
+                : confirmation.attempted(result, module, library, each);
         return temporal(result.provided(proof.inferred(result)), induction,
                 kernelOnly ? confirmation::claim : confirmation::typedClaim, true);
     }
@@ -76,10 +88,14 @@ record InductionRun(ProofSettings settings, InductionOptions options, FlatModule
     InductionResult byKernel(String obstacle) {
         // A new induction has none of the kinds that a translation has inferred.
         Induction induction = induction();
-        InductionResult result = new KernelInduction(induction, options.invariant(), options.sizes(), module, library,
-                settings.limit()).prove(obstacle, settings.cache(), options.whole(), each);
+        InductionResult result = kernel(induction).prove(obstacle, settings.cache(), options.whole(), each);
         result = tested(explained(result, (constant, value) -> true), induction, true);
-        return temporal(result, induction, () -> Confirmation.sized(confirmation(induction).claim(), options.sizes()), false);
+        return temporal(result, induction, () -> Confirmation.sized(confirmation(induction).claim(), options.sizes()),
+                false);
+    }
+
+    private KernelInduction kernel(Induction induction) {
+        return new KernelInduction(induction, options.invariant(), options.sizes(), module, library, settings.limit());
     }
 
     private Induction induction() {

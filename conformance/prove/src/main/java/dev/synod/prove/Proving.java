@@ -336,8 +336,11 @@ final class Proving implements AutoCloseable {
                 String missing = obligation.tasks().get(i).missing();
                 isGoal |= missing == null;
                 if (reason.isEmpty()) {
-                    status = missing == null ? Status.UNDECIDED
-                            : obligation.tasks().get(i).finiteness() ? Status.MAYBE_INFINITE : Status.UNKNOWN;
+                    status = missing == null ? Status.UNDECIDED : switch (obligation.tasks().get(i).topic()) {
+                        case FINITENESS -> Status.MAYBE_INFINITE;
+                        case KIND -> Status.MIXED_TYPES;
+                        default -> Status.UNKNOWN;
+                    };
                 }
                 reason = !reason.isEmpty() ? reason : missing == null ? "The solver found no proof" : missing
                         + ". TLC would stop there with an error. The invariant must say why that cannot happen";

@@ -1,7 +1,8 @@
 /**
  * Proofs by induction, for any number of processes: {@link dev.synod.prove.Prover}.
  *
- * <p>This package drives the stages. {@code obligations.induction} makes the obligations, {@code encoding.sorted} translates them,
+ * <p>{@code InductionRun} drives one induction for {@code entry}, which decides what is proved.
+ * {@code obligations.induction} makes the obligations, {@code encoding.sorted} translates them,
  * {@code search} chooses the facts, and {@code kernel.sorted} asks Z3. {@code counterexamples} looks for a step that refutes an
  * obligation, {@code reports.induction} describes it, {@code inference} proposes
  * conjuncts, and {@code instance} tests what was proved. {@code Proving} combines the solver's answers into verdicts, and checks briefly
@@ -24,9 +25,8 @@
  *
  * <p>A cited lemma about constants gets at least ten seconds for each leaf. {@code --refute} and {@code --export-smt},
  * which prove nothing, take such lemmas for granted. A generated proof lab repeats them, so they must be proved, and
- * must not use a LOCAL definition or bind a name that another module declares. Other written proofs, and citations
- * of theorems about variables, take {@link dev.synod.prove.language.ProofChecker}. There a BY that cites PTL or such a
- * theorem, or follows USE DEF, is first tried as a whole proof.
+ * must not use a LOCAL definition or bind a name that another module declares. A BY that cites PTL or a theorem
+ * about variables, or follows USE DEF, is first tried as a whole proof.
  *
  * <p>An unconfirmed result needs the sorted encoding's facts to agree with the states of a finite instance, and may
  * have only these constructs: connectives, equality, IF, CASE, LET, definitions, quantifiers and CHOOSE over a set,

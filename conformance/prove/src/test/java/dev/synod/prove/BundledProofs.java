@@ -1,6 +1,7 @@
 package dev.synod.prove;
 
-import dev.synod.prove.language.ProofChecker;
+import dev.synod.prove.entry.ProofMethod;
+import dev.synod.spec.sany.ProofReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,11 @@ public final class BundledProofs {
         return List.copyOf(AUTOMATIC);
     }
 
+    /** Returns whether one induction decides a module. */
+    public static boolean isAutomatic(Path module, List<Path> library) {
+        return ProofMethod.isOneInduction(ProofReader.read(module, library).resolved(), "Invariant");
+    }
+
     private static synchronized void find() throws IOException {
         if (!WRITTEN.isEmpty()) {
             return;
@@ -35,7 +41,7 @@ public final class BundledProofs {
             for (Path file : files.filter(each -> each.toString().endsWith("_proof.tla")).sorted().toList()) {
                 // Parsing is slow, and a numbered step settles it unless it may belong to a lemma of an induction.
                 String text = Files.readString(file);
-                boolean written = text.contains("\n<1>") && !text.contains("\nInvariant ==") || ProofChecker.isFor(file, List.of());
+                boolean written = text.contains("\n<1>") && !text.contains("\nInvariant ==") || !isAutomatic(file, List.of());
                 (written ? WRITTEN : AUTOMATIC).add(file);
             }
         }

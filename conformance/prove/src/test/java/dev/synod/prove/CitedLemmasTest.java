@@ -2,7 +2,6 @@ package dev.synod.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.prove.language.ProofChecker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +36,7 @@ class CitedLemmasTest {
     }
 
     private static ProofResult prove(Prover prover, Path module) {
-        assertThat(ProofChecker.isFor(module, List.of())).isFalse();
+        assertThat(BundledProofs.isAutomatic(module, List.of())).isTrue();
         return prover.within(Duration.ofSeconds(2)).prove(module, List.of(), each -> { });
     }
 
@@ -173,6 +172,6 @@ class CitedLemmasTest {
     void anInvarianceProofOfOneLeafIsStillAWrittenProof() throws IOException {
         Path module = module("Steps_proof", "EXTENDS Steps, TLAPS\n" + LEMMA + THEOREM + "BY Grows, PTL");
 
-        assertThat(ProofChecker.isFor(module, List.of())).isTrue();
+        assertThat(BundledProofs.isAutomatic(module, List.of())).isFalse();
     }
 }

@@ -27,8 +27,7 @@ class CountingTest {
     }
 
     private static ProofVerdict verdict(Path module) {
-        return ProofChecker.isFor(module, List.of()) ? new ProofChecker().kernelOnly().check(module, List.of(), leaf -> { }).verdict()
-                : new Prover().kernelOnly().prove(module, List.of(), obligation -> { }).verdict();
+        return new Prover().kernelOnly().prove(module, List.of(), obligation -> { }).verdict();
     }
 
     @ParameterizedTest

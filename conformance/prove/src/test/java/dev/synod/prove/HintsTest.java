@@ -18,7 +18,7 @@ class HintsTest {
             Invariant; x' = x + 1; [](x < 5); Invariant;          PROVED
             Invariant; x' = x + 1; [](x < 5); Invariant /\\ Next; UNKNOWN
             Stronger;  x' = 2 * x; TRUE;      Stronger /\\ Next;  PROVED
-            Stronger;  x' = 2 * x; TRUE;      Invariant /\\ Next; UNKNOWN
+            Stronger;  x' = 2 * x; TRUE;      Invariant /\\ Next; REFUTED
             """)
     void aFalseLemmaIsNotTakenForAHint(String invariant, String next, String constraint, String premise, ProofVerdict verdict,
             @TempDir Path folder) throws IOException {
@@ -32,7 +32,7 @@ class HintsTest {
                 Invariant == Small /\\ x >= 0
                 Stronger == Small /\\ x = 0
                 THEOREM Spec => []Small
-                LEMMA %s => Small'
+                LEMMA %s => Small' BY Small
                 ====
                 """.formatted(next, constraint, premise));
 

@@ -8,6 +8,7 @@ import dev.synod.prove.entry.ModuleProver;
 import dev.synod.prove.entry.ProofMethod;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.obligations.ConstantLemmas;
+import dev.synod.prove.obligations.GivenLemmas;
 import dev.synod.prove.obligations.TemporalTheorems;
 import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.spec.Builtin;
@@ -98,7 +99,9 @@ public final class ProveLab {
     }
 
     private boolean isAutomatic(Step step) {
-        return isOwn(step.position()) && ProofMethod.of(proof, step, "Invariant") == ProofMethod.AUTOMATIC;
+        ProofMethod method = ProofMethod.of(proof, step, "Invariant");
+        return isOwn(step.position()) && (method == ProofMethod.AUTOMATIC
+                || method == ProofMethod.EITHER && GivenLemmas.cited(step).noneMatch(ProofMethod::isTemporalLogic));
     }
 
     /** Returns whether the algorithm has a proof of which a lab can be made. */
@@ -161,6 +164,10 @@ public final class ProveLab {
         }
         Optional<WrittenInvariance> main = WrittenInvariance.last(proof).filter(any -> written);
         Draft draft = new Draft("Prove " + subject.moduleName());
+        proof.statements().stream().filter(step -> isOwn(step.position()) && isGoal(step))
+                .filter(step -> TemporalTheorems.statement(step).level() == Level.TEMPORAL)
+                .filter(step -> !hasNamedPremise(TemporalTheorems.statement(step)))
+                .forEach(step -> draft.ungraded(ProofModule.name(step), "it needs the form Spec => F, with a name for Spec"));
         main.ifPresent(last -> readWritten(last.theorem(), draft));
         List<String> lemmas = (written ? main.flatMap(WrittenInvariance::invariant) : proof.definition("Invariant")).map(this::lemmas)
                 // Among written proofs, only an automatic theorem Spec => []P earns the points for a conjunct.
@@ -206,7 +213,8 @@ public final class ProveLab {
     }
 
     private boolean provesInvariant(Step step) {
-        return isAutomatic(step) && SafetyClaim.ofInduction(proof).stream().anyMatch(claim -> claim.position().equals(step.position()));
+        return isOwn(step.position()) && ProofMethod.of(proof, step, "Invariant") == ProofMethod.AUTOMATIC
+                && SafetyClaim.ofInduction(proof).stream().anyMatch(claim -> claim.position().equals(step.position()));
     }
 
     /** Reads each theorem of a written proof. Its lemmas are left out, because they would give the invariant away. */
@@ -306,9 +314,13 @@ public final class ProveLab {
         }
     }
 
+    private static boolean hasNamedPremise(Expr statement) {
+        return statement.is(Builtin.IMPLIES) && name(statement.parts().get(0)).isPresent();
+    }
+
     /** The rank and the other definitions that only guide the proof stay in the reference solution. */
     private void readTemporal(Expr statement) {
-        if (statement.is(Builtin.IMPLIES) && name(statement.parts().get(0)).isPresent()) {
+        if (hasNamedPremise(statement)) {
             String premise = name(statement.parts().get(0)).orElseThrow();
             Expr formula = statement.parts().get(1);
             specification = theorems.isEmpty() ? premise : specification;

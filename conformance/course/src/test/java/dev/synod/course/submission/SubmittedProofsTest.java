@@ -86,6 +86,20 @@ class SubmittedProofsTest {
     }
 
     @Test
+    void aWrittenLemmaDoesNotCostTheConjunctsOfAProvedInvariant() throws IOException {
+        String lemma = "LEMMA Next => x' = x + 1 BY DEF Next\n";
+
+        assertThat(proved(lemma + "Invariant == Rises /\\ Sums\nTHEOREM Spec => []Sums")).containsExactly("Rises", "Sums");
+        assertThat(proved(lemma + "Invariant == Small\nTHEOREM Spec /\\ []Small => []Small")).isEmpty();
+    }
+
+    @Test
+    void aFalseLemmaDoesNotGetTheVerdictOfOneThatSelectsTheSameFormula() throws IOException {
+        assertThat(proved("Is(p) == p = TRUE /\\ TRUE\nLEMMA L == Is(FALSE)!1 OBVIOUS\nLEMMA Is(TRUE)!1 OBVIOUS\n"
+                + "LEMMA Yes == Is(TRUE)!1 OBVIOUS\n" + SUMS.formatted("BY L"))).isEmpty();
+    }
+
+    @Test
     void aTemporalFormulaCountsIfTheSpecificationIsProvedToImplyIt() throws IOException {
         Path module = module("Claims", """
                 Invariant == Rises /\\ Sums

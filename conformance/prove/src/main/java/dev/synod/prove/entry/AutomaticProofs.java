@@ -130,7 +130,8 @@ final class AutomaticProofs {
 
     /** A formula after USE is no claim of an automatic proof, which reports that it ignores it. */
     boolean isClaimed(Walk.Theorem theorem) {
-        return !alone || Objects.requireNonNull(statements.get(theorem.source().position())).claim() instanceof Step.Assert;
+        return !alone || Objects.requireNonNull(statements.get(theorem.source().position()))
+                .claim() instanceof Step.Assert;
     }
 
     List<Position> hints() {
@@ -166,7 +167,8 @@ final class AutomaticProofs {
 
     /** Returns whether a proved theorem is still untested, and holds for all constants that an instance may have. */
     boolean needsTest(Position statement) {
-        boolean restricted = !options.sizes().isEmpty() || results().stream().anyMatch(result -> !result.provisos().isEmpty());
+        boolean restricted = !options.sizes().isEmpty()
+                || results().stream().anyMatch(result -> !result.provisos().isEmpty());
         return !alone && options.replaced().isEmpty() && !(restricted && depth(statement) > 0);
     }
 
@@ -301,6 +303,18 @@ final class AutomaticProofs {
 
     private List<Stage> attempts(int number, List<Step> members) {
         Stage first = prove(number, members);
+        List<Step> unhidden = members.stream().filter(step -> !(step.claim() instanceof Step.Use use && use.hide()))
+                .toList();
+        boolean decided = first.whole().isProved() ? !first.whole().isUnconfirmed() : first.whole().isRefuted();
+        if (!decided && !alone && unhidden.size() < members.size()) {
+            // The HIDE may be meant for the written proofs.
+            Stage unfolded = prove(number, unhidden);
+            first = unfolded.whole().isProved() ? unfolded : first;
+        }
+        return withoutFailedProperties(number, members, first);
+    }
+
+    private List<Stage> withoutFailedProperties(int number, List<Step> members, Stage first) {
         List<Step> rest = members.stream()
                 .filter(step -> !ProofMethod.isOwn(spec, step) || !statesAFailedProperty(first, step)).toList();
         if (listener != null || rest.size() == members.size() || rest.stream().noneMatch(this::isAutomatic)) {
@@ -333,7 +347,8 @@ final class AutomaticProofs {
         InductionResult whole;
         try {
             FlatModule view = new FlatModule(selection.view(), module.syntax(), options.replaced());
-            whole = Obligations.proveAssumingLemmas(settings, options, view, file, folders, selection.assumesInvariants(),
+            whole = Obligations.proveAssumingLemmas(settings, options, view, file, folders,
+                    selection.assumesInvariants(),
                     listener == null ? obligation -> { } : listener, induction::add);
             whole = whole.afterFindings(IgnoredCitations.of(view, invariant)).plusNotes(notes(whole));
         } catch (UnusableInputException e) {
@@ -352,7 +367,8 @@ final class AutomaticProofs {
         List<String> notes = new ArrayList<>();
         List<String> uncited = ConstantLemmas.uncited(spec);
         if (!result.isProved() && !uncited.isEmpty()) {
-            notes.add("The induction uses only cited lemmas. If it needs the others, add: USE " + String.join(", ", uncited));
+            notes.add("The induction uses only cited lemmas. If it needs the others, add: USE "
+                    + String.join(", ", uncited));
         }
         notes.addAll(TemporalProofs.unused(spec));
         notes.addAll(TemporalProofs.unchecked(spec));

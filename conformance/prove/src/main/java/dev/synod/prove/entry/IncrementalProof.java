@@ -154,7 +154,8 @@ public final class IncrementalProof implements LiveProof {
     private List<Finding> conclusion(ProofRun run, ModuleResult result) {
         List<Finding> findings = new ArrayList<>(session.findings());
         findings.addAll(run.refusals());
-        result.elsewhere().forEach(leaf -> findings.add(Finding.of(FindingKind.LIMITED_CHECK, String.join("\n", ModuleResult.lines(leaf)))));
+        result.elsewhere().forEach(leaf ->
+                findings.add(Finding.of(FindingKind.LIMITED_CHECK, String.join("\n", ModuleResult.lines(leaf)))));
         findings.add(summary(result.verdict() == ProofVerdict.PROVED, !session.unconfirmed().isEmpty(), result.obligations().rests()));
         return findings;
     }

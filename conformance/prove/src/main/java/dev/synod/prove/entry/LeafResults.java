@@ -121,11 +121,12 @@ final class LeafResults {
                 SafetyClaim.of(root.spec()).stream().filter(claim -> claim.position().equals(place)).toList();
         List<CheckedLeaf> leaves = new ArrayList<>(result.leaves());
         SpotCheck.violation(root.spec(), claims, modules.rootFile, modules.folders, (constant, value) -> true,
-                assertions::add).ifPresent(why -> leaves.add(unchecked(result.name(), ModuleProofs.origin(place), why)));
+                assertions::add).ifPresent(why -> leaves.add(unchecked(result.name(), ModuleProofs.origin(place),
+                        why)));
         return new CheckedTheorem(result.name(), leaves, Set.of());
     }
 
-    /** Returns a path to a state that violates an invariant of a theorem, or a behaviour that violates it; empty if none is found. */
+    /** Returns a path or a behaviour that violates a theorem or its invariant; empty if none is found. */
     private List<String> violation(Walk.Theorem theorem) {
         ResolvedSpec spec = root.spec();
         Duration time = modules.settings.diagnosis();
@@ -134,10 +135,12 @@ final class LeafResults {
         }
         List<String> path = IntendedInvariants.of(spec, theorem.source().position())
                 .map(claim -> new FalseInvariant(spec, claim.properties()).search(
-                        new Instances(spec, claim.behaviour(), (constant, value) -> true), modules.rootFile, modules.folders,
+                        new Instances(spec, claim.behaviour(), (constant, value) -> true), modules.rootFile,
+                                modules.folders,
                         time.dividedBy(2))).orElse(List.of());
         return !path.isEmpty() ? path : LivenessClaim.of(spec, theorem.source().position())
-                .map(claim -> new FalseLiveness(spec, claim).search(modules.rootFile, modules.folders, time)).orElse(List.of());
+                .map(claim -> new FalseLiveness(spec, claim).search(modules.rootFile, modules.folders, time))
+                .orElse(List.of());
     }
 
     /** Returns the leaves of an automatic theorem, given what came of trying them as a written proof. */

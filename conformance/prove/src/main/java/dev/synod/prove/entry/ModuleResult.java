@@ -7,6 +7,7 @@ import dev.synod.prove.language.CheckedTheorem;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.results.InductionResult;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -37,16 +38,20 @@ public record ModuleResult(Path module, CheckedProof proof, List<ProofEntry> ent
 
     /** Returns the lines of a report for each thing that is not proved. */
     public List<List<String>> failures() {
-        return Stream.concat(elsewhere.stream().map(ModuleResult::lines),
-                proof.theorems().stream().flatMap(ModuleResult::failures)).toList();
+        List<List<String>> all = new ArrayList<>(elsewhere.stream().map(ModuleResult::lines).toList());
+        for (CheckedTheorem theorem : proof.theorems()) {
+            failedLeaves(theorem).forEach(all::add);
+            if (!theorem.upTo().isEmpty()) {
+                all.add(List.of(theorem.name() + " relies on unproved statements: "
+                        + String.join(", ", new TreeSet<>(theorem.upTo()))));
+            }
+        }
+        return all;
     }
 
-    static Stream<List<String>> failures(CheckedTheorem theorem) {
-        String unproved = String.join(", ", new TreeSet<>(theorem.upTo()));
-        Stream<List<String>> own = theorem.leaves().stream()
-                .filter(leaf -> leaf.standing() != CheckedLeaf.Standing.PROVED).map(ModuleResult::lines);
-        return unproved.isEmpty() ? own
-                : Stream.concat(own, Stream.of(List.of(theorem.name() + " relies on unproved statements: " + unproved)));
+    static Stream<List<String>> failedLeaves(CheckedTheorem theorem) {
+        return theorem.leaves().stream().filter(leaf -> leaf.standing() != CheckedLeaf.Standing.PROVED)
+                .map(ModuleResult::lines);
     }
 
     /** Returns the report of a leaf that is not proved. */

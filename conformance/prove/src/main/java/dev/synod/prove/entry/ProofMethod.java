@@ -38,7 +38,8 @@ public enum ProofMethod {
                 && (isName(statement.parts().get(0), invariant)
                         || isName(statement.parts().get(0), ConstantLemmas.INVARIANT))) {
             // A hint gets no verdict, so what the author may mean as a claim must not be taken for one.
-            boolean isLemmaWithBy = theorem.proof() != null && spec.text(theorem.position()).stripLeading().startsWith("LEMMA");
+            boolean isLemmaWithBy = theorem.proof() != null
+                    && spec.text(theorem.position()).stripLeading().startsWith("LEMMA");
             return isLemmaWithBy || !isOwn(spec, theorem) ? HINT : WRITTEN;
         } else if (!temporal && !isStepOfInduction(spec, statement, invariant)) {
             return WRITTEN;
@@ -92,7 +93,7 @@ public enum ProofMethod {
                         && step.position().module().equals(theorem.position().module()));
     }
 
-    static boolean isTemporalLogic(Definition fact) {
+    public static boolean isTemporalLogic(Definition fact) {
         return fact.source().module().equals("TLAPS") && fact.source().name().matches("PTL|LS4T?");
     }
 

@@ -151,7 +151,8 @@ final class ProofRecord {
         }
         Set<String> itself = Set.of(own && user.equals(root) ? source.name() : source.name() + " of " + name);
         return new Use(source, proof,
-                proof.map(ProofEntry::result).filter(CheckedTheorem::isProved).map(CheckedTheorem::upTo).orElse(itself));
+                proof.map(ProofEntry::result).filter(CheckedTheorem::isProved).map(CheckedTheorem::upTo)
+                        .orElse(itself));
     }
 
     /** As in the libraries of TLAPS, a module X may state theorems that {@code X_proofs} states again and proves. */
@@ -184,7 +185,8 @@ final class ProofRecord {
         List<Term> formulas = theorem.leaves().stream()
                 .flatMap(leaf -> leaf.from(leaf.allFacts(), Set.of()).formulas().stream()).toList();
         return home.isAutomatic(theorem.source().position()) || theorem.leaves().stream().anyMatch(Leaf::omitted)
-                || Leaf.reached(formulas, name -> true).stream().anyMatch(name -> name.symbol() instanceof Definition used
+                || Leaf.reached(formulas, name -> true).stream()
+                        .anyMatch(name -> name.symbol() instanceof Definition used
                         && replaced.stream().anyMatch(key -> ("!" + key).endsWith("!" + used.source().name())));
     }
 }

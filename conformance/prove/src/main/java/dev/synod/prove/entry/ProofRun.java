@@ -35,6 +35,7 @@ import dev.synod.spec.resolved.Symbol;
 import dev.synod.spec.sany.SpecificationReader;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -69,6 +70,8 @@ final class ProofRun {
     private final List<CheckedTheorem> results = new ArrayList<>();
     /** The same for a report by obligations: one of these has failed if and only if one of the results has. */
     private final List<Judgement> obligations = new ArrayList<>();
+    /** The statements whose own results are among the obligations, or in the reason of one. */
+    private final Set<Position> explained = new HashSet<>();
     /** The findings that are errors. Each becomes a failed result. */
     private final List<Finding> refusals = new ArrayList<>();
 
@@ -121,7 +124,9 @@ final class ProofRun {
             return result(List.of());
         }
         root.module().theorems().values().stream().filter(root::isClaimed).forEach(root.module()::start);
-        List<ProofEntry> reported = byObligations ? reportInduction() : List.of();
+        if (byObligations) {
+            reportInduction();
+        }
         List<ProofEntry> entries = root.claims().stream().flatMap(claim -> record.entry(root, claim).stream()).toList();
         entries.forEach(entry -> results.add(entry.result()));
         root.followHints();
@@ -129,7 +134,7 @@ final class ProofRun {
         if (!remaining.isEmpty()) {
             results.add(failed("The induction", tree.origin(), String.join("\n    ", remaining)));
         }
-        reportOthers(entries, reported);
+        reportOthers(entries);
         tree.units(Unit.Nested.class).flatMap(Unit.Nested::theorems).forEach(theorem -> fail(
                 theorem.named().orElse(spec.name() + ":" + theorem.origin().beginLine()), theorem.origin(), INNER));
         checkConsistency();
@@ -153,19 +158,18 @@ final class ProofRun {
         return new RecordCheck(modules.all().stream().map(AutomaticProofs::module).toList(), record.rests);
     }
 
-    /** A proved obligation cannot say that it rests on an open lemma, so the lemmas come first. Returns their entries. */
-    private List<ProofEntry> reportInduction() {
+    /** A proved obligation cannot say that it rests on an open lemma, so the lemmas come first. */
+    private void reportInduction() {
         if (!modules.read.warnings().isEmpty()) {
             // This refuses the text that only TLAPS accepts.
             SpecificationReader.read(modules.rootFile, modules.folders);
         }
-        List<ProofEntry> lemmas = reportLemmas();
+        reportLemmas();
         if (obligations.stream().allMatch(Judgement::isProved)) {
             root.proveOnce(listener);
         } else {
             root.abandon();
         }
-        return lemmas;
     }
 
     private List<ProofEntry> reportLemmas() {
@@ -177,38 +181,48 @@ final class ProofRun {
             Optional<ProofEntry> entry = record.cited(root.module().source(lemma), root).proof()
                     .filter(found -> !found.unconfirmed());
             entry.ifPresent(entries::add);
-            report(entry.map(found -> judgement(title, found.result()))
+            report(entry.map(found -> judgement(title, found))
                     .orElse(Judgement.unknown(title, "It has no proof that the kernel confirms for these definitions")));
         }
         return entries;
     }
 
     /** Adds the obligations of the inductions, and one for each theorem whose result these do not give. */
-    private void reportOthers(List<ProofEntry> entries, List<ProofEntry> reported) {
+    private void reportOthers(List<ProofEntry> entries) {
         // A theorem that was meant as written keeps its verdict, even if its automatic proof has a counterexample.
         boolean refuted = proof().verdict() == ProofVerdict.REFUTED;
         root.results().stream().flatMap(result -> result.obligations().stream())
                 .map(one -> one.isRefuted() && !refuted ? Judgement.unknown(one.name(), one.reason()) : one)
                 .forEach(obligations::add);
         for (ProofEntry entry : entries) {
-            boolean covered = entry.automatic() ? byObligations && (entry.holds() || !entry.result().isProved())
-                    : reported.stream().anyMatch(lemma -> lemma.position().equals(entry.position()));
-            if (!covered) {
+            boolean covered = entry.automatic() ? entry.holds() || !entry.result().isProved()
+                    : explained.contains(entry.position());
+            if (!byObligations || !covered) {
                 String name = spec.statements().stream().filter(step -> step.position().equals(entry.position()))
                         .map(ProofModule::name).findFirst().orElseThrow();
                 report(byObligations && !entry.automatic() ? Judgement.unknown(name, "It " + ProofModule.OTHER_FORM)
-                        : judgement(name, entry.result()));
+                        : judgement(name, entry));
             }
         }
     }
 
-    private Judgement judgement(String title, CheckedTheorem theorem) {
-        Stream<List<String>> cited = leaves.elsewhere.stream().map(leaf -> theorem.upTo()
-                .contains(leaf.theorem() + " of " + leaf.place().module()) ? ModuleResult.lines(leaf) : List.of());
-        List<String> lines = Stream.concat(ModuleResult.failures(theorem), cited).flatMap(List::stream).toList();
-        boolean wrong = theorem.leaves().stream().anyMatch(leaf -> leaf.standing() == Standing.WRONG);
+    /** Returns why a statement does not hold, with the reasons of those that it uses, unless these have been given. */
+    private List<String> reasons(ProofEntry entry) {
+        explained.add(entry.position());
+        List<String> lines = new ArrayList<>();
+        ModuleResult.failedLeaves(entry.result()).forEach(lines::addAll);
+        for (ProofEntry.Use use : entry.uses().stream().filter(each -> !each.unproved().isEmpty()).toList()) {
+            String name = use.proof().isPresent() ? use.source().name() : String.join(", ", use.unproved());
+            lines.add("It uses " + name + ", which is not proved");
+            use.proof().filter(used -> !explained.contains(used.position())).map(this::reasons).ifPresent(lines::addAll);
+        }
+        return lines;
+    }
+
+    private Judgement judgement(String title, ProofEntry entry) {
+        boolean wrong = entry.result().leaves().stream().anyMatch(leaf -> leaf.standing() == Standing.WRONG);
         Judgement.Status failure = wrong ? Judgement.Status.REFUTED : Judgement.Status.UNKNOWN;
-        return Judgement.of(title, lines.isEmpty() ? Judgement.Status.PROVED : failure, String.join("\n", lines));
+        return Judgement.of(title, entry.holds() ? Judgement.Status.PROVED : failure, String.join("\n", reasons(entry)));
     }
 
     private void checkConsistency() {

@@ -7,6 +7,7 @@ import dev.synod.spec.Origin;
 import dev.synod.spec.Specification;
 import dev.synod.spec.Unit;
 import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Position;
 import java.util.Collections;
 import java.util.HashMap;
@@ -38,7 +39,8 @@ final class RecordCheck {
         Map<String, List<String>> texts = new HashMap<>();
         for (ModuleProofs module : modules) {
             trees.put(module.syntax().root(), module.syntax());
-            module.spec().sources().forEach((name, text) -> require(text.equals(texts.computeIfAbsent(name, key -> text)),
+            module.spec().sources().forEach((name,
+                    text) -> require(text.equals(texts.computeIfAbsent(name, key -> text)),
                     "Two different modules are called " + name + ". Rename one"));
         }
     }
@@ -70,7 +72,8 @@ final class RecordCheck {
             Fact.Source cited = use.source();
             String citation = name + " uses " + cited.name() + " of " + cited.position().module();
             // An induction proves its theorems together, from all assumptions and from what any of them cites.
-            require(entry.automatic() || isEarlier(cited.position(), entry.position()), citation + ", which comes later");
+            require(entry.automatic() || isEarlier(cited.position(), entry.position()),
+                    citation + ", which comes later");
             if (cited.kind() == Fact.Kind.THEOREM) {
                 checkTheorem(entry, use, citation);
             } else {
@@ -101,9 +104,13 @@ final class RecordCheck {
 
     /** The assumption of an instance is its own premise. That of an inner module is no unit of any file. */
     private boolean isAssumed(ProofEntry user, Fact.Source cited) {
+        Definition copy = cited.instance();
+        if (copy != null && copy.premises().stream().anyMatch(premise -> Exprs.same(premise, copy.body()))) {
+            return true;
+        }
         Predicate<Unit> isIt = unit -> unit instanceof Unit.Assumption && isAt(unit, cited.position());
         List<Unit> home = units(tree(user.module()), cited.position().module()).toList();
-        boolean needsNothing = cited.instance() != null || isClosed(home.stream());
+        boolean needsNothing = copy != null || isClosed(home.stream());
         return (needsNothing ? home.stream() : units(user.module())).anyMatch(isIt);
     }
 
@@ -133,10 +140,11 @@ final class RecordCheck {
 
     private static boolean isAt(Unit unit, Position at) {
         Origin origin = unit.origin();
-        return origin.module().equals(at.module()) && origin.beginLine() == at.line() && origin.beginColumn() == at.column();
+        return origin.module().equals(at.module()) && origin.beginLine() == at.line()
+                && origin.beginColumn() == at.column();
     }
 
-    /** Between modules there is no order to check, since an entry can only refer to entries that were made before it. */
+    /** Modules need no order, since an entry can only refer to entries that were made before it. */
     private static boolean isEarlier(Position cited, Position user) {
         return !cited.module().equals(user.module())
                 || (cited.line() == user.line() ? cited.column() < user.column() : cited.line() < user.line());

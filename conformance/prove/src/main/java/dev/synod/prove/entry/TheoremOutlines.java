@@ -32,7 +32,8 @@ final class TheoremOutlines {
         try {
             return result.byObligations() ? Outlines.of(result.obligations(), result.module())
                     : result.proof().theorems().stream()
-                            .map(theorem -> of(module.spec(), module.withObligations(theorem), result.session())).toList();
+                            .map(theorem -> of(module.spec(), module.withObligations(theorem), result.session()))
+                            .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -40,35 +41,42 @@ final class TheoremOutlines {
 
     /** Returns the outline of a written theorem, whose leaves all have their obligation as their story. */
     private static Outline of(ResolvedSpec spec, CheckedTheorem theorem, ProofSession session) {
-        ProofComments comments = new ProofComments(String.join("\n", spec.sources().getOrDefault(spec.name(), List.of())));
+        ProofComments comments = new ProofComments(String.join("\n",
+                spec.sources().getOrDefault(spec.name(), List.of())));
         Outline whole = spec.statements().stream().filter(unit -> !(unit.claim() instanceof Step.Assume))
                 .filter(unit -> theorem.leaves().stream().anyMatch(leaf -> contains(unit, leaf))).findFirst()
                 .map(unit -> step(spec, comments, unit, theorem.leaves(), session))
                 .orElseGet(() -> node(theorem.name(), "", 0, theorem.leaves(), List.of(), session));
         if (theorem.upTo().isEmpty()) {
-            return !session.isUnconfirmed(theorem.name()) ? whole : new Outline(whole.text(), whole.comment(), whole.line(),
+            return !session.isUnconfirmed(theorem.name()) ? whole
+                    : new Outline(whole.text(), whole.comment(), whole.line(),
                     worst(Stream.of(whole.status(), Status.UNCONFIRMED)), whole.details(), whole.steps());
         }
         List<String> details = new ArrayList<>(whole.details());
         details.add("It relies on unproved statements: " + String.join(", ", new TreeSet<>(theorem.upTo())));
-        return new Outline(whole.text(), whole.comment(), whole.line(), worst(Stream.of(whole.status(), Status.CONDITIONAL)),
+        return new Outline(whole.text(), whole.comment(), whole.line(),
+                worst(Stream.of(whole.status(), Status.CONDITIONAL)),
                 details, whole.steps());
     }
 
-    private static Outline step(ResolvedSpec spec, ProofComments comments, Step step, List<CheckedLeaf> leaves, ProofSession session) {
+    private static Outline step(ResolvedSpec spec, ProofComments comments, Step step, List<CheckedLeaf> leaves,
+            ProofSession session) {
         List<CheckedLeaf> own = new ArrayList<>(leaves);
         List<Outline> below = new ArrayList<>();
         Position at = step.position();
         int last = at.endLine();
         if (step.proof() instanceof Step.Steps proof) {
             for (Step inner : proof.steps()) {
-                below.add(step(spec, comments, inner, own.stream().filter(leaf -> contains(inner, leaf)).toList(), session));
+                below.add(step(spec, comments, inner, own.stream().filter(leaf -> contains(inner, leaf)).toList(),
+                        session));
                 own.removeIf(leaf -> contains(inner, leaf));
             }
-            at = new Position(at.module(), at.line(), at.column(), proof.position().line(), proof.position().column() - 1);
+            at = new Position(at.module(), at.line(), at.column(), proof.position().line(),
+                    proof.position().column() - 1);
             last = Math.max(at.line(), proof.position().line() - 1);
         }
-        String text = (" ".repeat(Math.max(0, at.column() - 1)) + TlaSource.withoutComments(spec.text(at))).stripTrailing().stripIndent();
+        String text = (" ".repeat(Math.max(0, at.column() - 1)) + TlaSource.withoutComments(spec.text(at)))
+                .stripTrailing().stripIndent();
         text = text.lines().filter(line -> !line.isBlank()).collect(Collectors.joining("\n"));
         return node(text.strip().startsWith("<") ? text : (step.label() + " " + text).strip(),
                 comments.of(at.line(), last), at.line(), own, below, session);
@@ -82,7 +90,8 @@ final class TheoremOutlines {
     }
 
     private static Status status(CheckedLeaf leaf, ProofSession session) {
-        return leaf.standing() == CheckedLeaf.Standing.PROVED && session.isUnconfirmed(leaf.place()) ? Status.UNCONFIRMED
+        return leaf.standing() == CheckedLeaf.Standing.PROVED
+                && session.isUnconfirmed(leaf.place()) ? Status.UNCONFIRMED
                 : Status.valueOf(leaf.standing().name());
     }
 

@@ -30,9 +30,9 @@
  * values for the constants and variables. The last sixth of a leaf's time goes to attempts with fewer definitions unfolded.
  *
  * <p>The trusted packages of the prover are {@code logic} (terms and substitution), {@code obligations} (proof rules), {@code encoding}
- * (one-sorted SMT-LIB), {@code temporal} (the tableau), {@code solver} and this one. The driver is trusted too: {@code language},
- * {@code Proving}, {@code Confirmation}, {@code KernelInduction}, {@code StepLemmas}, {@code KindFormula} and {@code KindText},
- * and in {@code ranks} the classes {@code TemporalProofs}, {@code RankedLeaf}, {@code TheoremProof} and {@code StepChecks}. The
+ * (one-sorted SMT-LIB), {@code temporal} (the tableau), {@code solver} and this one. The driver is trusted too: {@code entry},
+ * {@code InductionRun}, {@code Proving}, {@code Confirmation}, {@code KernelInduction}, {@code StepLemmas}, {@code KindFormula} and
+ * {@code KindText}, and in {@code ranks} {@code TemporalProofs}, {@code RankedLeaf}, {@code TheoremProof} and {@code StepChecks}. The
  * sorted encoding consists of {@code obligations.induction}, {@code encoding.sorted}, {@code entailment} and {@code kernel.sorted}.
  * {@code FloorsTest} checks that the kernel uses no other part, and the sorted encoding nothing untrusted. These tests look for errors in
  * the trusted code:

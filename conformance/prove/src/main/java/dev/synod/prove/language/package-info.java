@@ -1,12 +1,7 @@
 /**
  * Checks proofs that are written in TLA+'s own proof language: {@link dev.synod.prove.language.ProofChecker}.
  *
- * <p>This package drives the stages and tracks which theorems rest on which. {@code obligations} reduces a proof to its leaves,
- * {@code search} proposes how to prove each, and {@code kernel} decides, through {@code temporal}, {@code encoding} and {@code solver}.
- * {@code entailment} tries the sorted encoding too. {@code counterexamples.leaves} and {@code reports} explain a failure.
- *
- * <p>The front ends come in through {@code entry}. {@code ProofMethod} says of each theorem whether it is written or automatic.
- * {@code AutomaticProofs} orders the automatic ones so that none rests on itself, and {@code AutomaticStage} gives them what they cite.
+ * <p>The checker is an adapter of {@code dev.synod.prove.entry}, which drives the stages.
  *
  * <p>A leaf that is not understood is reported as not checked. A theorem that uses an unproved one is proved up to that. When you add a
  * construct, add to {@code WrongProofsTest} what a careless reading of it would accept, and add it to {@code TheoremGenerator}.

@@ -9,6 +9,7 @@ import dev.synod.prove.logic.Terms;
 import dev.synod.prove.logic.UnsupportedException;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
@@ -96,9 +97,11 @@ final class Citations {
 
     /** Adds a theorem of an instance. It holds only if the instantiated module's assumptions do, so those of this module are added too. */
     private Scope instantiated(Definition theorem, List<Expr> arguments, Scope scope, Set<Fact> facts) {
-        if (theorem.kind() == Definition.Kind.ASSUMPTION && !theorem.source().module().equals(theorem.position().module())) {
-            // The parser may leave no trace of the instance, and then nothing would make the assumption a premise.
-            throw new UnsupportedException("Citing " + theorem.name() + ", an assumption of an inner module,");
+        boolean inner = !theorem.source().module().equals(theorem.position().module());
+        if (inner && theorem.kind() == Definition.Kind.ASSUMPTION
+                && theorem.premises().stream().noneMatch(premise -> Exprs.same(premise, theorem.body()))) {
+            // The parser leaves no trace of an instance that substitutes nothing, so its assumptions are no premises.
+            throw new UnsupportedException("Citing " + theorem.name() + ", an assumption of an inner module without parameters,");
         }
         Instantiations.check(theorem, arguments, translator);
         Term formula = translator.within(theorem, arguments, theorem.body());

@@ -22,8 +22,10 @@ public final class ExprTerms {
     public static final String CHANNELS = "ChannelRanks";
 
     private final Translator translator;
+    private final Set<Definition> folded;
 
-    ExprTerms(Translator translator) {
+    ExprTerms(Translator translator, Set<Definition> folded) {
+        this.folded = folded;
         this.translator = translator;
     }
 
@@ -59,9 +61,9 @@ public final class ExprTerms {
     }
 
     /** Adds the definitions that a formula depends on. The solver cannot use those of {@code FiniteSets}. */
-    static void collect(Term formula, Set<Name> definitions) {
+    void collect(Term formula, Set<Name> definitions) {
         definitions.addAll(Leaf.reached(List.of(formula), name -> name.symbol() instanceof Definition definition
-                && !definition.source().module().equals("FiniteSets")));
+                && !definition.source().module().equals("FiniteSets") && !folded.contains(definition)));
     }
 
     /** Returns the theorems of the {@link RankLibrary}. */

@@ -43,7 +43,7 @@ public record InvarianceClaim(Leaf leaf, Term invariant, ExprTerms terms) {
         List<Fact> facts = new ArrayList<>();
         List<Term> theorems = new ArrayList<>();
         Set<Name> definitions = new HashSet<>();
-        ExprTerms.collect(statements.defined(), definitions);
+        statements.terms().collect(statements.defined(), definitions);
         List<Position> others = spec.statements().stream().filter(TemporalTheorems::includes).map(Step::position).toList();
         for (Fact fact : statements.scope().facts().stream().filter(each -> !others.contains(each.position())).toList()) {
             Fact.Kind kind = fact.source() == null ? Fact.Kind.THEOREM : fact.source().kind();
@@ -53,13 +53,13 @@ public record InvarianceClaim(Leaf leaf, Term invariant, ExprTerms terms) {
                 theorems.add(formula == null ? Terms.FALSE : formula);
             } else if (formula != null && (kind == Fact.Kind.ASSUMPTION || cited.contains(fact.position()) && isFirstOrder(formula))) {
                 facts.add(fact);
-                ExprTerms.collect(formula, definitions);
+                statements.terms().collect(formula, definitions);
             }
         }
         Term goal = theorems.isEmpty() ? Terms.FALSE : Terms.of(Op.AND, theorems);
-        ExprTerms.collect(goal, definitions);
+        statements.terms().collect(goal, definitions);
         // Stated measures and domains of recursive definitions are among these.
-        statements.scope().definitions().forEach(name -> ExprTerms.collect(Terms.call(name), definitions));
+        statements.scope().definitions().forEach(name -> statements.terms().collect(Terms.call(name), definitions));
         outsiders(Leaf.expand(Terms.and(goal, statements.defined()), definitions::contains)).forEach(choice -> facts.add(
                 new Fact("values outside sets", Terms.open(choice, choice), Fact.Extent.EVERYWHERE, null, Position.NONE)));
         return new InvarianceClaim(new Leaf("", "", Position.NONE, statements.scope(), facts, List.of(), definitions, Set.of(), goal, "",

@@ -14,6 +14,7 @@ import dev.synod.prove.logic.UnsupportedException;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
@@ -69,7 +70,21 @@ public final class Walk {
     public static Statements statements(ResolvedSpec spec, Definition definition) {
         Walk walk = new Walk(spec);
         return new Statements(walk.units(spec, new ArrayList<>()), call(walk.translator.name(definition)),
-                new ExprTerms(walk.translator));
+                new ExprTerms(walk.translator, hidden(spec)));
+    }
+
+    /** Returns the definitions that are hidden at the module's last theorem. To leave one folded can only lose a proof. */
+    private static Set<Definition> hidden(ResolvedSpec spec) {
+        List<Step> own = spec.statements().stream().filter(step -> step.position().module().equals(spec.name())).toList();
+        int last = own.stream().filter(step -> step.claim() instanceof Step.Assert theorem && theorem.statement().level() == Level.TEMPORAL)
+                .mapToInt(step -> step.position().line()).max().orElse(Integer.MAX_VALUE);
+        Set<Definition> hidden = new HashSet<>();
+        for (Step step : own) {
+            if (step.claim() instanceof Step.Use use && step.position().line() <= last) {
+                use.evidence().definitions().forEach(use.hide() ? hidden::add : hidden::remove);
+            }
+        }
+        return hidden;
     }
 
     private Scope units(ResolvedSpec spec, List<Theorem> theorems) {
@@ -82,7 +97,7 @@ public final class Walk {
                             : Fact.Kind.THEOREM, name, unit.position(), null);
             scope = unit(unit, source, own, scope);
             if (!leaves.isEmpty()) {
-                theorems.add(new Theorem(source, List.copyOf(leaves), new ExprTerms(translator)));
+                theorems.add(new Theorem(source, List.copyOf(leaves), new ExprTerms(translator, Set.of())));
                 leaves.clear();
             }
         }

@@ -73,7 +73,7 @@ public final class FairStepProofs {
             Optional<Path> proved = cache.apply("fair step " + i);
             if (accepted.isPresent()) {
                 findings.add(accepted.get().noted(open.finding()));
-            } else if (proved.filter(Files::exists).isPresent() || !claim.fair().partial() && isProved(claim)) {
+            } else if (recallOrProve(claim, proved)) {
                 proved.ifPresent(ProofCache::add);
             } else {
                 Optional<Gap> refuted = refutation(claim, states(claim))
@@ -91,10 +91,21 @@ public final class FairStepProofs {
         return findings.stream().distinct().toList();
     }
 
-    /** Samples come before invariants, which need not be proved. After one warning, long attempts would only delay. */
-    private boolean isProved(FairStepClaim claim) {
-        return leaves.followsBriefly(claim, limit)
-                || !anyOpen && refutation(claim, states(claim)).isEmpty() && leaves.followsFromInvariants(claim, limit);
+    private boolean recallOrProve(FairStepClaim claim, Optional<Path> entry) {
+        if (entry.filter(Files::exists).isPresent()) {
+            return true;
+        } else if (claim.fair().partial()) {
+            return false;
+        } else if (leaves.followsBriefly(claim, limit)) {
+            return true;
+        } else if (anyOpen) {
+            // After one warning, long attempts would only delay.
+            return false;
+        } else if (refutation(claim, states(claim)).isPresent()) {
+            // Samples come before invariants, which need not be proved.
+            return false;
+        }
+        return leaves.followsFromInvariants(claim, limit);
     }
 
     private static Finding advised(Gap gap) {

@@ -8,6 +8,7 @@ import static dev.synod.prove.ranks.Tla.plus;
 import static dev.synod.prove.ranks.Tla.prime;
 
 import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
 import dev.synod.prove.obligations.RankLibrary;
@@ -18,15 +19,18 @@ import dev.synod.prove.ranks.GeneratedStep.ByTableau;
 import dev.synod.prove.ranks.GeneratedStep.Meaning;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -77,9 +81,41 @@ record RankOrders(PartProof proof, PremiseTests tests, String name, Map<String, 
         } else if (example.map(BoolValue.class::isInstance).orElseGet(() -> looksLikeAFormula(exposed))) {
             return truth(scope, known, rank);
         }
+        Optional<Expr> function = example.filter(IntValue.class::isInstance).isPresent() ? Optional.empty()
+                : asFunction(exposed);
+        if (function.isPresent()) {
+            return component(scope, known, function.get());
+        }
         List<GeneratedStep> steps = ordered(scope, known, op(Builtin.IN, rank, RankLibrary.call("Nat")),
                 "a natural number", RankLibrary.call("\\leq", prime(rank), rank));
         return new Settled(op(Builtin.UNCHANGED, rank), plus(steps, new ByRule("NumberSettles", Map.of("R", rank))));
+    }
+
+    /** Writes a rank point by point if some formula gives it a constant domain. The result is checked like any rank. */
+    private Optional<Expr> asFunction(Expr rank) {
+        List<Expr> formulas = new ArrayList<>();
+        Set<Definition> entered = new HashSet<>();
+        proof.definitions.spec().names().values()
+                .forEach(each -> Exprs.reach(Exprs.name(each), entered, formulas::add));
+        return Stream.of(Builtin.IN, Builtin.EQUAL)
+                .flatMap(relation -> formulas.stream().filter(each -> each.is(relation)))
+                .filter(each -> Exprs.same(each.parts().get(0), rank))
+                .flatMap(each -> byPoints(rank, Tla.exposed(each.parts().get(1))).stream()).findFirst();
+    }
+
+    /** Returns {@code [i \in S |-> rank[i]]} for the shape {@code [S -> T]} or {@code [x \in S |-> e]}. */
+    private static Optional<Expr> byPoints(Expr rank, Expr shape) {
+        boolean hasDomain = shape.is(Builtin.FUNCTIONS)
+                || shape instanceof Expr.Bind bind && bind.binder() == Binder.FUNCTION && bind.ranges().size() == 1;
+        if (!hasDomain || shape.parts().get(0).level() != Level.CONSTANT
+                || !Exprs.free(shape.parts().get(0)).isEmpty()) {
+            return Optional.empty();
+        }
+        Symbol.Bound point = new Symbol.Bound(rank instanceof Expr.Index ? "subkey" : "key", 0, Position.NONE);
+        Expr value = new Expr.Index(rank, Exprs.name(point), Position.NONE);
+        return Optional.of(new Expr.Bind(Binder.FUNCTION,
+                List.of(new Expr.Range(List.of(point), false, shape.parts().get(0))),
+                byPoints(value, Tla.exposed(shape.parts().get(1))).orElse(value), Position.NONE));
     }
 
     /**

@@ -253,7 +253,7 @@ public final class InductionSearch implements AutoCloseable {
         List<Term> cited = invariant.conjuncts().isEmpty() ? List.of() : lemmasAboutVariables(lemma);
         return new Lemma(premise, lemma, CompletableFuture.supplyAsync(() -> {
             try {
-                return !cited.isEmpty() && new ProvedCases(lemma, assumed, conclusion, cited).prove(search) || search.test(lemma);
+                return new ProvedCases(lemma, assumed, conclusion, cited).prove(search) || search.test(lemma);
             } catch (UnsupportedException | StackOverflowError e) {
                 return false;
             }

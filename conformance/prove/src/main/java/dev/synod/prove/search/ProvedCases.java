@@ -9,6 +9,7 @@ import dev.synod.prove.logic.Terms;
 import dev.synod.prove.obligations.Leaf;
 import dev.synod.spec.resolved.Level;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +32,19 @@ record ProvedCases(LeafProof lemma, Term premises, Term conclusion, List<Term> c
 
     /** Returns whether the premise is proved, given a search for the cases that no lemma covers. */
     boolean prove(Predicate<LeafProof> search) {
-        if (follows(lemma, Set.of())) {
+        List<Term> relevant = cited.stream().filter(this::mayConclude).toList();
+        if (relevant.isEmpty()) {
+            return false;
+        }
+        Map<String, Term> actions = NamedActions.of(premises.args());
+        boolean aboutAllSteps = relevant.stream()
+                .anyMatch(each -> Leaf.reached(List.of(each), name -> actions.containsKey(name.toString())).isEmpty());
+        if (aboutAllSteps && follows(lemma, Set.of())) {
             return true;
         }
         Set<Name> covered = new HashSet<>();
-        for (Map.Entry<String, Term> action : NamedActions.of(premises.args()).entrySet()) {
-            Set<Name> names = Leaf.reached(cited, name -> name.toString().equals(action.getKey()));
+        for (Map.Entry<String, Term> action : actions.entrySet()) {
+            Set<Name> names = Leaf.reached(relevant, name -> name.toString().equals(action.getKey()));
             Term oneCase = Terms.implies(Terms.and(premises, action.getValue()), conclusion);
             if (!names.isEmpty() && follows(lemma.lemma(oneCase), Set.of())) {
                 covered.addAll(names);
@@ -52,6 +60,33 @@ record ProvedCases(LeafProof lemma, Term premises, Term conclusion, List<Term> c
         LeafProof link = lemma.lemma(Terms.implies(rest, lemma.leaf().goal()));
         return follows(link, above) && search.test(others)
                 && Deadline.within(BRIEFLY, () -> lemma.byTemporalLogic(List.of(others, link)), false);
+    }
+
+    /**
+     * With folded definitions, a lemma helps only if its conclusion shares a name with this one, or rules an action
+     * out. A wrong answer only leaves the premise to the usual search.
+     */
+    private boolean mayConclude(Term fact) {
+        if (fact.is(Op.ALL) || fact.is(Op.IMPLIES)) {
+            return mayConclude(fact.body());
+        }
+        Term concluded = Leaf.expand(fact, this::isInvariant);
+        if (concluded.isRigid() || concluded.has(part -> part.is(Op.CALL) && part.name().level() == Level.ACTION)) {
+            return true;
+        }
+        boolean needsAStep = concluded.level() == Level.ACTION && lemma.leaf().goal().level() != Level.ACTION;
+        return !needsAStep && !Collections.disjoint(changing(concluded),
+                changing(Leaf.expand(conclusion, this::isInvariant)));
+    }
+
+    private static Set<Name> changing(Term formula) {
+        Set<Name> names = new HashSet<>();
+        formula.visit(part -> {
+            if (part.is(Op.CALL) && part.name().level() != Level.CONSTANT) {
+                names.add(part.name());
+            }
+        });
+        return names;
     }
 
     private static boolean calls(Name action, Set<Name> others) {

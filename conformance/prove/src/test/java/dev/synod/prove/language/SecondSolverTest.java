@@ -3,6 +3,7 @@ package dev.synod.prove.language;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.synod.prove.BundledProofs;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
 import dev.synod.prove.encoding.sorted.FlatModule;
@@ -58,7 +59,7 @@ class SecondSolverTest {
         List<Path> modules;
         try (Stream<Path> files = Files.walk(SPECS)) {
             modules = files.filter(file -> file.toString().endsWith(Prover.PROOF) && !file.startsWith(SPECS.resolve("target")))
-                    .filter(file -> !ProofChecker.isFor(file, LIBRARY)).sorted().toList();
+                    .filter(file -> BundledProofs.isAutomatic(file, LIBRARY)).sorted().toList();
         }
         assertThat(modules).hasSizeGreaterThanOrEqualTo(20);
         int scripts = 0;

@@ -333,16 +333,9 @@ final class Trial {
                     "---- MODULE " + module.getKey() + " ----\n" + module.getValue() + "====\n");
         }
         Path root = folder.resolve(ProjectGenerator.ROOT + ".tla");
-        ProofVerdict verdict;
-        boolean conditional = false;
-        if (ProofChecker.isFor(root, List.of())) {
-            verdict = new ProofChecker().within(PROJECT_LIMIT).check(root, List.of(), leaf -> { }).verdict();
-        } else {
-            ProofResult result = new Prover().within(PROJECT_LIMIT).prove(root, List.of(), judged -> { });
-            verdict = result.verdict();
-            conditional = !project.listed().isEmpty() && result.rests().stream().anyMatch(rest -> rest.contains(project.listed()));
-        }
-        note(Mode.PROJECTS, seed, project.isTrue() || conditional, word(verdict), project.modules().toString());
+        ProofResult result = new Prover().within(PROJECT_LIMIT).prove(root, List.of(), judged -> { });
+        boolean conditional = !project.listed().isEmpty() && result.rests().stream().anyMatch(rest -> rest.contains(project.listed()));
+        note(Mode.PROJECTS, seed, project.isTrue() || conditional, word(result.verdict()), project.modules().toString());
     }
 
     private static String word(ProofVerdict verdict) {

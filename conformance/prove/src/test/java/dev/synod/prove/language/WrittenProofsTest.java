@@ -278,6 +278,6 @@ class WrittenProofsTest {
 
     @Test
     void hintsForAProofByInductionAreNoProof() {
-        assertThat(ProofChecker.isFor(SPECS.resolve("mutex/ricart-agrawala/RicartAgrawala_proof.tla"), List.of())).isFalse();
+        assertThat(BundledProofs.isAutomatic(SPECS.resolve("mutex/ricart-agrawala/RicartAgrawala_proof.tla"), List.of())).isTrue();
     }
 }

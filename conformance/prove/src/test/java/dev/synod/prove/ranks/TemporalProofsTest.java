@@ -3,6 +3,7 @@ package dev.synod.prove.ranks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.prove.BundledProofs;
 import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
@@ -107,7 +108,7 @@ class TemporalProofsTest {
         InductionResult result = prove(COUNTER + theorem);
 
         assertThat(result.isProved()).as(report(result)).isTrue();
-        assertThat(ProofChecker.isFor(folder.resolve("M.tla"), List.of())).isFalse();
+        assertThat(BundledProofs.isAutomatic(folder.resolve("M.tla"), List.of())).isTrue();
     }
 
     @Tag("sweep")

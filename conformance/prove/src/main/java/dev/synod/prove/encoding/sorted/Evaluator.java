@@ -267,7 +267,7 @@ public final class Evaluator implements StandardModules.Operands {
             Val.Case opened = values.opened(thing, kind -> wanted == Val.Truth.class ? kind == Kind.Simple.BOOL
                     : wanted == Val.Number.class ? kind == Kind.Simple.INT
                     : wanted == Val.Group.class ? kind instanceof Kind.SetOf : kind instanceof Kind.Fun);
-            need(opened.when(), at, "may be a value of the wrong kind for its use");
+            need(new Need(opened.when(), at, "may be a value of the wrong kind for its use", Need.Topic.KIND, false));
             return as(opened.value(), wanted, use, at);
         }
         throw new UntranslatableException("takes a value of kind " + values.kind(value) + " for a "

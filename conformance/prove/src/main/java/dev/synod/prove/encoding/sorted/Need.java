@@ -14,8 +14,8 @@ import dev.synod.spec.Origin;
  * @param nested whether it comes from under a quantifier or guard of a formula
  */
 public record Need(BoolExpr is, Origin at, String what, Topic topic, boolean nested) {
-    /** The kernel knows more about the first two than the sorted encoding does. */
-    public enum Topic { FINITENESS, CHOICE, OTHER }
+    /** The kernel knows more about the first three than the sorted encoding does. */
+    public enum Topic { FINITENESS, CHOICE, KIND, OTHER }
 
     /** Returns whether the condition is that one set is finite, whatever else holds. */
     public boolean isPlainFiniteness() {

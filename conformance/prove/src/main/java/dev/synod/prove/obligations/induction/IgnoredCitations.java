@@ -52,10 +52,11 @@ public final class IgnoredCitations {
         List<Step> lemmas = ConstantLemmas.written(spec);
         for (Step step : spec.statements()) {
             if (step.claim() instanceof Step.Use use && step.position().module().equals(spec.name())) {
-                if (use.hide()) {
-                    report(step.position(), "HIDE", ALL_FACTS);
-                } else {
-                    check(use.evidence(), step.position(), Set.of());
+                Step.Evidence listed = use.evidence();
+                if (!use.hide()) {
+                    check(listed, step.position(), Set.of());
+                } else if (!listed.facts().isEmpty() || !listed.modules().isEmpty() || !listed.definitionModules().isEmpty()) {
+                    report(step.position(), "HIDE", "Hide only definitions, each by its name");
                 }
             } else if (step.proof() instanceof Step.By hint && !lemmas.contains(step)) {
                 spec.definition(invariant).ifPresent(defined -> check(hint.evidence(), hint.position(), citable(step, defined)));

@@ -50,7 +50,8 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
     public static final String INVARIANT = ConstantLemmas.INVARIANT;
     /** Why one of the {@link #others} is not proved. */
     public static final String OTHER_FORM = "is not a theorem of the form Spec => []P. Write Spec => []P for a state predicate P, and "
-            + "Spec => [][A]_vars for an action A. A lemma about constants needs a proof, such as OBVIOUS or BY ... DEF ...";
+            + "Spec => [][A]_vars for an action A. A lemma about constants needs a proof, such as OBVIOUS or BY ... DEF ..., and a "
+            + "hint is a LEMMA with BY";
 
     /**
      * A predicate with a name.
@@ -91,7 +92,7 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
             Formula.Apply claim = theorem.statement() instanceof Formula.Apply a && a.operator() == Builtin.IMPLIES ? a : null;
             Formula implied = claim == null ? null : claim.arguments().get(1);
             if (claim != null && conjuncts(implied).allMatch(f -> isApplied(f, Builtin.ALWAYS))) {
-                if (behaviour != null && !behaviour.equals(claim.arguments().get(0))) {
+                if (behaviour != null && !safety(specification, behaviour).equals(safety(specification, claim.arguments().get(0)))) {
                     throw new UnusableInputException(root, "theorems about two specifications", "theorems about one",
                             "put them into two modules");
                 }
@@ -303,6 +304,22 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
             }
         }
         return List.of(formula);
+    }
+
+    /** Returns the conjuncts of a specification but its fairness conditions, which no induction uses. */
+    private static Set<Formula> safety(FlatModule specification, Formula formula) {
+        if (isApplied(formula, Builtin.AND)) {
+            return conjuncts(formula).flatMap(part -> safety(specification, part).stream()).collect(Collectors.toSet());
+        } else if (formula instanceof Formula.Apply apply && apply.operator() instanceof Operator.Defined defined
+                && apply.origin().level() == Origin.Level.TEMPORAL) {
+            // Two calls with other arguments have the same body.
+            return definition(specification, defined.name()).map(body -> safety(specification, body))
+                    .filter(parts -> parts.isEmpty() || apply.arguments().isEmpty()).orElse(Set.of(formula));
+        }
+        boolean fairness = formula instanceof Formula.Bind all && all.binder() == Formula.Binder.FOR_ALL
+                ? safety(specification, all.body()).isEmpty()
+                : isApplied(formula, Builtin.WEAK_FAIRNESS) || isApplied(formula, Builtin.STRONG_FAIRNESS);
+        return fairness ? Set.of() : Set.of(formula);
     }
 
     /** Returns the variables that a state function consists of. */

@@ -1,0 +1,160 @@
+package dev.synod.prove.entry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.prove.Prover;
+import dev.synod.prove.backends.InductionOptions;
+import dev.synod.prove.backends.ProofSettings;
+import dev.synod.prove.language.ProofChecker;
+import dev.synod.prove.logic.Name;
+import dev.synod.prove.obligations.InvarianceClaim;
+import dev.synod.prove.reports.ProofSession;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.sany.ProofReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Every entry gives the same verdict. In a project, {@code ## Name} begins a module, and the last is the root. */
+@NullMarked
+@Tag("sweep")
+@Tag("core")
+class OneRecordTest {
+    private static final Duration LIMIT = Duration.ofMillis(500);
+    private static final String COUNTER = "EXTENDS Integers, TLAPS VARIABLE x Next == x' = x + 1\n"
+            + "From(n) == x = n /\\ [][Next]_x Spec == x = 0 /\\ [][Next]_x Invariant == x \\in Nat\n";
+    private static final String STARTS_AT_N = "EXTENDS Integers, TLAPS CONSTANT N VARIABLE x\n"
+            + "Spec == x = N /\\ [][x' = x + 1]_x THEOREM Safe == Spec => [](x \\in Nat)\n";
+
+    @TempDir
+    private Path folder;
+
+    private Path write(String project) throws IOException {
+        Path file = folder;
+        for (String module : project.replace("COUNTER", COUNTER).replace("STARTS_AT_N", STARTS_AT_N).split("## ")) {
+            String[] nameAndUnits = module.replace(" | ", "\n").split(" ", 2);
+            file = Files.writeString(folder.resolve(nameAndUnits[0] + ".tla"),
+                    "---- MODULE " + nameAndUnits[0] + " ----\n" + nameAndUnits[1] + "\n====\n");
+        }
+        return file;
+    }
+
+    private ModuleResult prove(String project) throws IOException {
+        Path root = write(project);
+        Path cache = folder.resolve("cache");
+        ModuleResult result = new ModuleProver(ProofSettings.DEFAULT.within(LIMIT).remembering(cache).kernelOnly())
+                .prove(root, List.of(), new ProofSession(), leaf -> { }, obligation -> { });
+        assertThat(List.of(
+                new Prover().within(LIMIT).remembering(cache).kernelOnly().prove(root, List.of(), one -> { }).verdict(),
+                new ProofChecker().within(LIMIT).remembering(cache).kernelOnly().check(root, List.of(), leaf -> { })
+                        .verdict())).containsOnly(result.verdict());
+        return result;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "M EXTENDS Naturals Large == \\A n \\in Nat : n > 5 LEMMA One == Large!(1) OBVIOUS"
+                + " LEMMA Nine == Large!(9) OBVIOUS THEOREM False == FALSE BY One",
+        "M COUNTER Is(p) == p = TRUE /\\ TRUE LEMMA Yes == Is(TRUE)!1 OBVIOUS LEMMA No == Is(FALSE)!1 OBVIOUS"
+                + " THEOREM False == Spec => [](x < 999) BY No",
+        "M COUNTER THEOREM Spec => []Invariant THEOREM False == Invariant => Invariant'",
+        "M COUNTER THEOREM Spec => []Invariant LEMMA False == Invariant => Invariant'",
+        "M COUNTER THEOREM Spec => []Invariant COROLLARY False == Invariant => Invariant' BY TRUE",
+        "Lib STARTS_AT_N ## Lib_proofs STARTS_AT_N Invariant == x \\in Nat ASSUME N \\in Nat"
+                + " ## M EXTENDS Lib THEOREM False == Spec => x \\in Nat BY Safe, PTL",
+        "Base STARTS_AT_N ## M EXTENDS Base ASSUME N \\in Nat Invariant == x \\in Nat"
+                + " THEOREM False == x = -1 /\\ [][x' = x + 1]_x => x \\in Nat | <1> J == INSTANCE Base WITH N <- -1"
+                + " | <1>1. J!Spec!1 => x = -1 OBVIOUS | <1> QED BY J!Safe, PTL DEF J!Spec",
+        "M CONSTANT N | ---- MODULE Inner ---- ASSUME Zero == N = 0 | ==== | I == INSTANCE Inner"
+                + " THEOREM False == N = 0 BY I!Zero",
+        "K CONSTANT C Val == C Is(v) == Val = v /\\ TRUE ## M THEOREM False == FALSE"
+                + " | <1>1. ASSUME NEW n PROVE LET I == INSTANCE K WITH C <- n IN I!Is(n)!1 OBVIOUS | <1> QED BY <1>1",
+        "Lib EXTENDS Limits LEMMA Three == Max = 3 BY DEF Max | ==== | ---- MODULE Limits ---- Max == 3"
+                + " ## M EXTENDS Lib THEOREM False == FALSE BY Three DEF Max | ==== | ---- MODULE Limits ---- Max == 9",
+        "M COUNTER LEMMA Next => Next OBVIOUS THEOREM From(0) => []Invariant THEOREM False == From(-1) => []Invariant"})
+    void aFalseTheoremHasAVerdictAndIsNotProved(String project) throws IOException {
+        assertThat(prove(project).proof().theorems()).filteredOn(theorem -> theorem.name().equals("False"))
+                .singleElement().matches(theorem -> !theorem.isProved() || !theorem.upTo().isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "Sizes EXTENDS Naturals CONSTANT K ASSUME K \\in 1..9 THEOREM Doubles == 2 * K > K OBVIOUS"
+                + " ## M S == INSTANCE Sizes WITH K <- 3 LEMMA Restated == S!Doubles!: BY S!Doubles",
+        "M COUNTER Fair == Spec /\\ \\A i \\in 1..2 : WF_x(Next) THEOREM Spec => [](x >= 0) THEOREM Fair => [](x > -1)",
+        "M COUNTER THEOREM A == Spec => [](x >= 0) THEOREM Spec /\\ SF_x(Next) => [](x > -1) BY A",
+        "M COUNTER USE DEF Next LEMMA Next => Next OBVIOUS HIDE DEF Next THEOREM Spec => []Invariant",
+        "M EXTENDS Integers VARIABLE left | Invariant == left \\in [1..2 -> [1..2 -> Nat]] Ends_Rank == left"
+                + " | Next == \\E i, j \\in 1..2 : left[i][j] > 0 /\\ left' = [left EXCEPT ![i][j] = @ - 1]"
+                + " | THEOREM Ends == Invariant /\\ [][Next]_left /\\ WF_left(Next)"
+                + " => <>(\\A i, j \\in 1..2 : left[i][j] = 0)",
+        "M CONSTANTS P, None VARIABLES pc, v | Init == pc = [p \\in P |-> 0] /\\ v = [p \\in P |-> None]"
+                + " | A(p) == pc[p] = 0 /\\ v' = [v EXCEPT ![p] = p] /\\ pc' = [pc EXCEPT ![p] = 1]"
+                + " | B(p) == pc[p] = 1 /\\ v' = [v EXCEPT ![p] = P \\ {p}] /\\ pc' = [pc EXCEPT ![p] = 2]"
+                + " | Invariant == pc \\in [P -> {0, 1, 2}] /\\ v \\in [P -> P \\cup (SUBSET P) \\cup {None}]"
+                + " /\\ \\A p \\in P : pc[p] = 2 => v[p] \\subseteq P \\ {p}"
+                + " | THEOREM Init /\\ [][\\E p \\in P : A(p) \\/ B(p)]_<<pc, v>> => []Invariant"})
+    void aTrueTheoremIsProved(String project) throws IOException {
+        assertThat(prove(project).failures()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HIDE DEF Step, '', false", "HIDE DEF Step USE DEF Step, '', true", "'', HIDE DEF Step, true"})
+    void aHiddenDefinitionStaysFolded(String before, String after, boolean unfolded) throws IOException {
+        Path module = write("M COUNTER Step == 1 | " + before + " | THEOREM Spec => [](x + Step > 0) | " + after);
+        ResolvedSpec spec = ProofReader.read(module, List.of()).resolved();
+        Set<Name> usable = InvarianceClaim.of(spec, spec.definition("Invariant").orElseThrow()).leaf().definitions();
+
+        assertThat(usable.stream().map(Name::toString).anyMatch("Step"::equals)).isEqualTo(unfolded);
+    }
+
+    @Test
+    void anOpenStepOfAnExtendedModuleIsShown() throws IOException {
+        ModuleResult result = prove("Base LEMMA L == 1 = 2 | <1>1. FALSE OBVIOUS | <1> QED BY <1>1"
+                + " ## M EXTENDS Base THEOREM T == FALSE BY L");
+
+        assertThat(result.failures().get(0).get(0)).startsWith("Base:").endsWith("<1>1 of L");
+        assertThat(result.obligations().firstFailure().orElseThrow().reason()).contains("<1>1 of L");
+    }
+
+    /** Each forged record has one mistake that the bookkeeping could make. */
+    @Test
+    void theFinalCheckRefusesAForgedRecord() throws IOException {
+        Path root = write("Base CONSTANT N LEMMA B == TRUE OBVIOUS ## M EXTENDS Base ASSUME A == N = 1"
+                + " LEMMA First == TRUE BY A, B LEMMA Second == TRUE BY First LEMMA Third == TRUE BY Second");
+        ProofReader.Read read = ProofReader.read(root, List.of());
+        try (ProofModules modules = new ProofModules(root, List.of(), read, ProofSettings.DEFAULT,
+                InductionOptions.DEFAULT, new ProofSession())) {
+            List<ProofEntry> entries = new ProofRun(modules, leaf -> { }, null).check().entries();
+            List<ModuleProofs> all = modules.all().stream().map(AutomaticProofs::module).toList();
+            ProofEntry first = entries.get(0);
+            ProofEntry base = first.uses().get(1).proof().orElseThrow();
+            ProofEntry.Use ofFirst = entries.get(1).uses().get(0);
+            BiFunction<ProofEntry, ProofEntry.Use, String> forged = (entry, use) -> new RecordCheck(all, Set.of("A"))
+                    .faults(List.of(new ProofEntry(entry.module(), entry.position(), entry.result(), List.of(use),
+                            false, false, false))).toString();
+
+            assertThat(new RecordCheck(all, Set.of()).faults(entries).toString()).contains("does not list");
+            assertThat(new RecordCheck(all, Set.of("A"))
+                    .covering(read.syntax().module(), entries.subList(0, 2), List.of())
+                    .faults(entries).toString()).contains("has no verdict");
+            assertThat(forged.apply(first, entries.get(2).uses().get(0))).contains("comes later");
+            assertThat(forged.apply(entries.get(1), new ProofEntry.Use(ofFirst.source(), Optional.of(base), Set.of())))
+                    .contains("is not proved");
+            assertThat(forged.apply(base, ofFirst)).contains("without the assumptions");
+            assertThat(forged.apply(base, first.uses().get(0))).contains("is no assumption of Base");
+        }
+    }
+}
