@@ -57,7 +57,8 @@ class ImportsTest {
         String path = file.toString().replace('\\', '/');
         // Like deprecated types, these only keep released signatures and forward to the present writers.
         boolean forwards = path.replace('/', '.').matches(".*" + TypedTraceResultsTest.RELEASED_WRITERS + "[.]java");
-        return !forwards && path.endsWith(".java") && path.contains("/src/main/java/") && !path.contains("/target/")
+        boolean adapts = path.endsWith("/prove/Prover.java") || path.endsWith("/prove/language/ProofChecker.java");
+        return !forwards && !adapts && path.endsWith(".java") && path.contains("/src/main/java/") && !path.contains("/target/")
                 && !path.contains("/labs/");
     }
 

@@ -147,6 +147,18 @@ class AuditExtentTest {
                 "proof Counts_proof: UNKNOWN: an obligation is open", "later checks: not run: the audit stops at the first cause");
     }
 
+    @Test
+    void anOpenStepOfAnExtendedModuleIsShown() throws Exception {
+        Files.writeString(file("Facts.tla"),
+                "---- MODULE Facts ----\nLEMMA Wrong == FALSE\n<1>1. 1 = 2 OBVIOUS\n<1> QED BY <1>1\n====\n");
+        proof("THEOREM Spec => []Types BY Wrong DEF Spec");
+        edit("Tally_proof.tla", "EXTENDS Tally", "EXTENDS Tally, Facts");
+        Audit.Report report = audit(Extent.FULL);
+
+        assertThat(report.standing()).isEqualTo(Standing.UNDECIDED);
+        assertThat(report.toString()).contains("<1>1 of Wrong");
+    }
+
     /** Audits two claims that the goal is reached, whose proofs lack all their steps. */
     private Audit.Report auditOfProgress(String goal) throws Exception {
         proof("Invariant == Types\nTHEOREM Spec => []Types");

@@ -67,7 +67,7 @@ final class RecordCheck {
         }
         String name = entry.result().name();
         require(units(entry.module()).anyMatch(unit -> isAt(unit, entry.position())
-                && unit.named().orElse(name).equals(name)), name + " is no statement of " + entry.module());
+                && unit.named().orElse(name).equals(name)), name + " is not a statement of " + entry.module());
         for (ProofEntry.Use use : entry.uses()) {
             Fact.Source cited = use.source();
             String citation = name + " uses " + cited.name() + " of " + cited.position().module();
@@ -79,7 +79,7 @@ final class RecordCheck {
             } else {
                 require(listed.contains(cited.listed()), citation + ", which the report does not list");
                 require(cited.kind() == Fact.Kind.LIBRARY || isAssumed(entry, cited),
-                        citation + ", which is no assumption of " + entry.module());
+                        citation + ", which is not an assumption of " + entry.module());
             }
         }
     }

@@ -154,7 +154,7 @@ class OneRecordTest {
             assertThat(forged.apply(entries.get(1), new ProofEntry.Use(ofFirst.source(), Optional.of(base), Set.of())))
                     .contains("is not proved");
             assertThat(forged.apply(base, ofFirst)).contains("without the assumptions");
-            assertThat(forged.apply(base, first.uses().get(0))).contains("is no assumption of Base");
+            assertThat(forged.apply(base, first.uses().get(0))).contains("is not an assumption of Base");
         }
     }
 }
