@@ -100,7 +100,8 @@ class AdviceTest {
             [][Next]_vars;                       []Next;          write [][A]_vars
             """)
     void automaticInductionNamesTheRepairOfWhatOnlyTlapsReads(String right, String wrong, String remedy) throws IOException {
-        Path module = Files.writeString(folder.resolve("Lock.tla"), PROOF.replace(right, wrong));
+        String automatic = PROOF.substring(0, PROOF.indexOf("<1>")) + "Invariant == Inv\n====\n";
+        Path module = Files.writeString(folder.resolve("Lock.tla"), automatic.replace(right, wrong));
         assertThatThrownBy(() -> new Prover().prove(module, List.of(), each -> { })).hasMessageContaining(remedy);
     }
 
