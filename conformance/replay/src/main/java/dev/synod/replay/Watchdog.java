@@ -1,5 +1,6 @@
 package dev.synod.replay;
 
+import dev.synod.spec.limit.LimitClock;
 import dev.synod.spec.limit.TimedTask;
 import java.time.Duration;
 import java.util.Objects;
@@ -13,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The limit of one replay: its {@link TimedTask} is given up when an evaluation makes no progress for too long. Time spent waiting for
- * input or in a listener does not count.
+ * The limit of one replay: its {@link TimedTask} is given up when an evaluation makes no progress for too much CPU time. Time spent
+ * waiting for input or in a listener does not count.
  */
 @NullMarked
 final class Watchdog {
@@ -76,19 +77,25 @@ final class Watchdog {
      */
     static BooleanSupplier startTogether(Runnable replays) {
         AtomicReference<Watchdog> current = new AtomicReference<>(new Watchdog(Duration.ZERO));
+        LimitClock clock = LimitClock.ofCpuTime();
         TimedTask<Boolean> task = new TimedTask<>("replay", () -> {
+            clock.use();
             SHARED.set(current);
             replays.run();
             return true;
         });
-        return () -> await(task, () -> Objects.requireNonNull(current.get()).givesUp(), () -> false);
+        return () -> await(task, () -> Objects.requireNonNull(current.get()).givesUp(clock), () -> false);
     }
 
     /** Returns the result of a replay, or that of {@code timedOut} if the replay was given up. */
     <T> T run(Supplier<T> replay, Supplier<T> timedOut) {
         AtomicReference<Watchdog> current = SHARED.get();
         if (current == null) {
-            return await(new TimedTask<>("replay", replay::get), this::givesUp, timedOut);
+            LimitClock clock = LimitClock.ofCpuTime();
+            return await(new TimedTask<>("replay", () -> {
+                clock.use();
+                return replay.get();
+            }), () -> givesUp(clock), timedOut);
         }
         current.set(this);
         T result = replay.get();
@@ -96,16 +103,16 @@ final class Watchdog {
         return result;
     }
 
-    private boolean givesUp() {
+    private boolean givesUp(LimitClock clock) {
         long now = evaluation.get();
         long count = progress.getAsLong();
         if (limit.isZero() || now == IDLE || now != seenEvaluation || count != seenProgress) {
             seenEvaluation = now;
             seenProgress = count;
-            since = System.nanoTime();
+            since = clock.nanos();
             return false;
         }
-        return System.nanoTime() - since >= limit.toNanos() && evaluation.compareAndSet(now, ABANDONED);
+        return clock.nanos() - since >= limit.toNanos() && evaluation.compareAndSet(now, ABANDONED);
     }
 
     /** An interrupt is passed on to the replay, which then ends with a verdict of its own. */

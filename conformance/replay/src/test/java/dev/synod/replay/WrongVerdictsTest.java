@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecConfiguration;
+import dev.synod.spec.limit.LimitClock;
 import dev.synod.trace.reader.Mapping;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -226,5 +227,10 @@ class WrongVerdictsTest {
             LockSupport.parkNanos(Duration.ofMillis(400).toNanos());
             return "done";
         }, () -> "late")).isEqualTo("done");
+    }
+
+    @Test
+    void aReplayKeepsItsLimitsOnAClockOfItsOwn() {
+        assertThat(new Watchdog(Duration.ofHours(1)).run(LimitClock::current, LimitClock::current)).isNotSameAs(LimitClock.current());
     }
 }

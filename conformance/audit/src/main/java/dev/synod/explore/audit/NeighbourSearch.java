@@ -13,6 +13,7 @@ import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.replay.StepNames;
 import dev.synod.spec.checks.RefusedException;
+import dev.synod.spec.limit.LimitClock;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolutionException;
@@ -74,7 +75,6 @@ final class NeighbourSearch {
     private int cut;
     private int unusable;
     private int withoutLiveness;
-    private boolean timedOut;
 
     NeighbourSearch(ModelChecks.Selection models, CheckSettings settings, Findings findings) {
         this.models = models;
@@ -118,8 +118,8 @@ final class NeighbourSearch {
                     + unusable + " cannot be evaluated; " + Words.of(states, "state")
                     + (withoutLiveness == 0 ? "" : "; liveness left out in " + withoutLiveness);
             findings.add(new Finding(WHAT, verdict, Grade.GOOD));
-            // A module may have been edited meanwhile, and a search that ran out of time may end on an idle machine.
-            if (!timedOut && record.equals(record(module, quick))) {
+            // A module may have been edited meanwhile.
+            if (record.equals(record(module, quick))) {
                 Findings.write(record, verdict.getBytes(StandardCharsets.UTF_8));
             }
         } catch (ResolutionException | RefusedException | UnusableInputException e) {
@@ -171,7 +171,7 @@ final class NeighbourSearch {
         ModuleSource source = source(model.module());
         Configuration configuration = neighbour.configuration();
         AtomicLong seen = new AtomicLong();
-        long start = System.nanoTime();
+        Runnable restoreClock = LimitClock.ofCpuTime().use();
         try {
             var loaded = ModelLoader.load(source, configuration, model.folder());
             // A constraint ends behaviours, and a reduction merges them, so neither has a fair one to judge.
@@ -204,8 +204,9 @@ final class NeighbourSearch {
             }
         } catch (EvalException | LimitException | ResolutionException | RefusedException e) {
             unusable++;
+        } finally {
+            restoreClock.run();
         }
-        timedOut |= System.nanoTime() - start >= TIME.toNanos();
         return true;
     }
 

@@ -11,6 +11,7 @@ import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.StrictComparisons;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
+import dev.synod.spec.limit.LimitClock;
 import dev.synod.spec.resolved.Position;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -41,7 +42,10 @@ public final class Watch {
     private @Nullable Thread tracing;
     private boolean alwaysRemembers;
     private boolean limited;
+    private LimitClock clock = LimitClock.current();
     private long deadline;
+    /** The elapsed time before which the deadline cannot pass. That is cheaper to read than the clock. */
+    private long earliest;
     private boolean late;
     private @Nullable Predicate<Value> tellsApart;
     private boolean distinguished;
@@ -62,7 +66,9 @@ public final class Watch {
 
     /** Makes evaluations fail with a {@link LimitException} after some time, until {@link #unlimited} is called. */
     public void limit(long nanoseconds) {
-        deadline = System.nanoTime() + nanoseconds;
+        clock = LimitClock.current();
+        deadline = clock.nanos() + nanoseconds;
+        earliest = System.nanoTime() + nanoseconds;
         limited = true;
         late = false;
     }
@@ -91,7 +97,7 @@ public final class Watch {
     public void tick() {
         if ((++ticks & CLOCK_EVERY) == 0) {
             LimitException.checkInterrupt();
-            if (limited && System.nanoTime() - deadline > 0) {
+            if (limited && System.nanoTime() - earliest > 0 && clock.nanos() - deadline > 0) {
                 late = true;
                 throw new LimitException("the evaluation takes too long");
             }

@@ -11,6 +11,7 @@ import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.analysis.ReductionTest;
 import dev.synod.spec.analysis.ReductionTest.Verdict;
+import dev.synod.spec.limit.LimitClock;
 import dev.synod.tlc.Words;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,15 +83,18 @@ public final class ReductionSearch {
      * Tests a model.
      *
      * @param steps about how many states may be generated
-     * @param time  about how long the test may take
+     * @param time  about how much CPU time the test may take
      * @throws EvalException  if the engine cannot evaluate the model
      * @throws LimitException if one evaluation takes too long
      */
     public static ReductionTest run(Model model, long steps, Duration time) {
+        Runnable restoreClock = LimitClock.ofCpuTime().use();
         try {
             return new ReductionSearch(model, steps, time).run();
         } catch (Stop difference) {
             throw new EvalException(difference.reason);
+        } finally {
+            restoreClock.run();
         }
     }
 
@@ -129,12 +133,12 @@ public final class ReductionSearch {
 
     private void beginPhase() {
         stepsLeft = stepsOfAPhase;
-        deadline = System.nanoTime() + timeOfAPhase.toNanos();
+        deadline = LimitClock.current().nanos() + timeOfAPhase.toNanos();
     }
 
     private boolean isOver() {
         LimitException.checkInterrupt();
-        return disagreement != null || stepsLeft <= 0 || System.nanoTime() - deadline > 0;
+        return disagreement != null || stepsLeft <= 0 || LimitClock.current().nanos() - deadline > 0;
     }
 
     /** Collects the initial states, and returns whether these are all. TLC checks a property's initial predicate once for each class. */

@@ -4,6 +4,7 @@ import dev.synod.engine.Evaluator;
 import dev.synod.engine.compile.Anomalies;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.value.EvalException;
+import dev.synod.spec.limit.LimitClock;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Step;
 import java.time.Duration;
@@ -33,6 +34,8 @@ final class SearchState {
     /** The level of the states that are being expanded; 0 while the initial states are found. */
     volatile int depth;
     private final long start = System.nanoTime();
+    private final LimitClock clock = LimitClock.current();
+    private final long startOnClock = clock.nanos();
     private final AtomicReference<@Nullable Stop> stop = new AtomicReference<>();
     private volatile long savedAt = start;
 
@@ -50,7 +53,7 @@ final class SearchState {
         Evaluator evaluator = new Evaluator(model.engine());
         evaluator.watch().checkModel(anomalies);
         if (options.limit() != null) {
-            evaluator.watch().limit(options.limit().minus(elapsed()).plus(options.saving() == null ? Duration.ZERO : GRACE).toNanos());
+            evaluator.watch().limit(options.limit().minus(spent()).plus(options.saving() == null ? Duration.ZERO : GRACE).toNanos());
         }
         return evaluator;
     }
@@ -76,8 +79,12 @@ final class SearchState {
         return Duration.ofNanos(System.nanoTime() - start);
     }
 
+    private Duration spent() {
+        return Duration.ofNanos(clock.nanos() - startOnClock);
+    }
+
     boolean isLate() {
-        return options.limit() != null && elapsed().compareTo(options.limit()) >= 0;
+        return options.limit() != null && spent().compareTo(options.limit()) >= 0;
     }
 
     boolean isCheckpointDue() {

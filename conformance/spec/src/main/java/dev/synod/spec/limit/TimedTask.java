@@ -38,7 +38,11 @@ public final class TimedTask<T> {
 
     /** Returns a daemon thread, not yet started, with the stack that every evaluation gets. */
     public static Thread thread(String name, Runnable work) {
-        Thread thread = new Thread(null, work, "synod-" + name, STACK_BYTES);
+        LimitClock clock = LimitClock.current();
+        Thread thread = new Thread(null, () -> {
+            clock.use();
+            work.run();
+        }, "synod-" + name, STACK_BYTES);
         thread.setDaemon(true);
         return thread;
     }

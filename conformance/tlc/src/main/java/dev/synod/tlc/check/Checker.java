@@ -4,6 +4,7 @@ import dev.synod.spec.analysis.ModelAnalysis;
 import dev.synod.spec.analysis.ReadInputs;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.limit.LimitClock;
 import dev.synod.spec.limit.TimedTask;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
@@ -405,7 +406,7 @@ public final class Checker {
                 () -> new Review(model, analysis, settings.library()));
         if (!settings.rerun() && recordable) {
             Optional<ResultCache.Entry> recorded = cache.find(model, inputs)
-                    .filter(entry -> !vacuity.isStrict() || Doubts.warning(entry.findings(), FindingKind.UNTESTED_REDUCTION).isEmpty());
+                    .filter(entry -> entry.standsFor(vacuity.isStrict(), settings.timeLimit()));
             if (recorded.isPresent()) {
                 vacuity.begin(optioned, analyzed, Optional.empty());
                 CheckedModel recalled = CheckedModel.of(model, recorded.get().outcome(), recorded.get().findings(), Optional.empty());
@@ -508,7 +509,7 @@ public final class Checker {
     }
 
     private Duration limitAfter(Attempts first) {
-        return settings.timeLimit().orElse(first.result().details().statistics().duration().multipliedBy(20).plusMinutes(1));
+        return settings.timeLimit().orElse(first.time().multipliedBy(20).plusMinutes(1));
     }
 
     /** Returns the search that decides a model, which is a second one if the reductions may have changed the result. */
@@ -517,7 +518,7 @@ public final class Checker {
         Model model = optioned.model();
         boolean recorded = Doubts.hasRecordedResult(model);
         boolean trusted = recorded && !vacuity.isStrict();
-        Reductions.Plan plan = reductions.plan(first.found(), settings.timeLimit(), trusted);
+        Reductions.Plan plan = reductions.plan(first.found(), first.time(), trusted);
         plan.warning().ifPresent(warnings::add);
         if (plan.dropped().isEmpty()) {
             return first.with(first.note().or(plan::note));
@@ -526,13 +527,16 @@ public final class Checker {
                 Optional.of(reductions.without(plan.dropped())));
         boolean replaces = !recorded && plan.suspicion() != Reductions.Suspicion.NONE;
         Path log = log(model).resolveSibling(WorkFiles.nameOf(model) + (replaces ? ".log" : ".unreduced.log"));
-        return new UnreducedSearch(first, plan, recorded, trusted).decide(byEngine -> {
-            Duration full = limitAfter(first);
-            ModelRun run = runOf(model, config, optioned.options())
-                    .timeLimit(byEngine.filter(brief -> brief.compareTo(full) < 0).orElse(full)).build();
-            return runWithinBudget(optioned, reduced.folder().map(run::in).orElse(run), log,
-                    engine.or(() -> byEngine.map(brief -> EngineRunner.load())));
-        }, warnings);
+        // A brief run of TLC would share its process, and with it the CPU time.
+        ModelRun run = runOf(model, config, optioned.options()).timeLimit(limitAfter(first)).brief(false).build();
+        Runnable restoreClock = LimitClock.ofCpuTime().use();
+        try {
+            Attempts second = runWithinBudget(optioned, reduced.folder().map(run::in).orElse(run), log,
+                    Optional.of(engine.orElseGet(EngineRunner::load)));
+            return new UnreducedSearch(first, plan, recorded, trusted).decide(second, warnings);
+        } finally {
+            restoreClock.run();
+        }
     }
 
     /** Draws the state graph that TLC wrote, and says where it is. */
@@ -634,7 +638,7 @@ public final class Checker {
                 && before.covers(report.result().orElseThrow().details().modules())
                 && InputDigest.of(model, run, settings.tools()).hash().equals(before.hash());
         if (sure) {
-            cache.record(report, before, read);
+            cache.record(report, before, read, settings.timeLimit());
         } else {
             cache.forget(model);
         }

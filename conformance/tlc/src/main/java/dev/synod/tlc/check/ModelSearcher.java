@@ -11,9 +11,11 @@ import dev.synod.tlc.process.SharedMachines;
 import dev.synod.tlc.process.Tlc;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.ProgressListener;
+import dev.synod.tlc.result.Statistics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -37,6 +39,12 @@ final class ModelSearcher {
     record Attempts(RunResult found, Optional<String> note, ModelRun run) {
         CheckResult result() {
             return found.result();
+        }
+
+        /** Returns the CPU time of one worker, or the elapsed time where that was not measured. */
+        Duration time() {
+            Statistics measured = result().details().statistics();
+            return measured.processor().isZero() ? measured.duration() : measured.processor().dividedBy(run.workers());
         }
 
         Attempts with(Optional<String> other) {

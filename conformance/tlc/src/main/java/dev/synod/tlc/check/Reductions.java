@@ -71,7 +71,7 @@ final class Reductions {
     }
 
     /** Judges a result. A safety counterexample stands, because TLC has followed it step by step; if it cannot, it crashes. */
-    Plan plan(RunResult found, Optional<Duration> timeLimit, boolean trusted) throws InterruptedException {
+    Plan plan(RunResult found, Duration searchTime, boolean trusted) throws InterruptedException {
         CheckResult result = found.result();
         if (used.isEmpty() || !(result instanceof CheckResult.Success || result instanceof CheckResult.LivenessViolation
                 || result instanceof CheckResult.ToolCrash)) {
@@ -92,7 +92,7 @@ final class Reductions {
             used.remove(Keyword.VIEW);
         }
         boolean valid = used.isEmpty() || found.symmetric() && !used.contains(Keyword.VIEW);
-        Plan plan = valid ? Plan.NONE : judge(found, timeLimit);
+        Plan plan = valid ? Plan.NONE : judge(found, TIME.plus(searchTime));
         if (view != ModelFacts.View.REDUCING_WITH_LEVEL || !plan.dropped().contains(Keyword.VIEW)) {
             return plan;
         }
@@ -119,18 +119,24 @@ final class Reductions {
         return Doubts.warning(found.warnings(), FindingKind.LIVENESS_UNDER_SYMMETRY).isPresent();
     }
 
-    private Plan judge(RunResult found, Optional<Duration> timeLimit) throws InterruptedException {
-        if (warnsOfSymmetry(found)
-                || review.facts().map(ModelFacts::checksLiveness).orElse(!config.names("PROPERTY").isEmpty())) {
-            return new Plan(used, Suspicion.UNSOUND, Optional.empty(), Optional.of("TLC's liveness check is unsound with " + named(used)));
+    private Plan judge(RunResult found, Duration time) throws InterruptedException {
+        boolean liveness = warnsOfSymmetry(found)
+                || review.facts().map(ModelFacts::checksLiveness).orElse(!config.names("PROPERTY").isEmpty());
+        Plan unsound = new Plan(used, Suspicion.UNSOUND, Optional.empty(),
+                Optional.of("TLC's liveness check is unsound with " + named(used)));
+        if (liveness && !(found.result() instanceof CheckResult.Success)) {
+            return unsound;
         }
-        Duration time = TIME.plus(found.result().details().statistics().duration());
-        Duration allowed = timeLimit.filter(limit -> limit.compareTo(time) < 0).orElse(time);
-        ReductionTest test = test(EnumSet.of(Keyword.SYMMETRY, Keyword.VIEW), allowed);
+        // The test also looks at states that are too deep for a search without the reductions.
+        ReductionTest test = test(EnumSet.of(Keyword.SYMMETRY, Keyword.VIEW), time);
+        if (liveness) {
+            Plan ofSafety = test.verdict() == ReductionTest.Verdict.INVALID ? invalid(test, time) : unsound;
+            return new Plan(used, ofSafety.suspicion(), ofSafety.warning(), unsound.note());
+        }
         return switch (test.verdict()) {
             case PASSED -> new Plan(Set.of(), Suspicion.NONE, Optional.empty(),
                     Optional.of(named(used) + " passed the test on " + test.detail()));
-            case INVALID -> invalid(test, allowed);
+            case INVALID -> invalid(test, time);
             case UNTESTED -> new Plan(used, Suspicion.NONE,
                     untested("the engine cannot test " + named(used) + ": " + test.detail()), Optional.empty());
         };

@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.analysis.ReadInputs;
 import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +31,13 @@ final class ResultCache {
     private final Path folder;
 
     /** One recorded outcome with its warnings, and the hash of the inputs that it belongs to. What it read is null if not known. */
-    record Entry(String inputs, Outcome outcome, List<Finding> findings, ReadInputs read) { }
+    record Entry(String inputs, Outcome outcome, List<Finding> findings, ReadInputs read, Long timeLimit) {
+        /** A reduction that was not confirmed may be refuted under another time limit, and is not enough for a strict check. */
+        boolean standsFor(boolean strict, Optional<Duration> limit) {
+            return Doubts.warning(findings, FindingKind.UNTESTED_REDUCTION).isEmpty()
+                    || !strict && limit.map(Duration::toMillis).equals(Optional.ofNullable(timeLimit));
+        }
+    }
 
     ResultCache(Path folder) {
         this.folder = folder;
@@ -53,8 +61,9 @@ final class ResultCache {
     }
 
     /** Records an outcome. The file appears whole or not at all. */
-    void record(CheckedModel checked, InputDigest inputs, Optional<ReadInputs> read) throws IOException {
-        Entry entry = new Entry(inputs.hash(), checked.outcome().orElseThrow(), checked.warnings(), read.orElse(null));
+    void record(CheckedModel checked, InputDigest inputs, Optional<ReadInputs> read, Optional<Duration> limit) throws IOException {
+        Entry entry = new Entry(inputs.hash(), checked.outcome().orElseThrow(), checked.warnings(), read.orElse(null),
+                limit.map(Duration::toMillis).orElse(null));
         OutputFile.write(file(checked.model()), Mapper.JSON.writeValueAsBytes(entry));
     }
 

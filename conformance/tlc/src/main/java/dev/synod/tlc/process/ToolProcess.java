@@ -3,6 +3,7 @@ package dev.synod.tlc.process;
 import dev.synod.files.ChildProcesses;
 import dev.synod.files.OutputFile;
 import dev.synod.files.TemporaryFiles;
+import dev.synod.spec.limit.LimitClock;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.output.Stop;
 import java.io.BufferedReader;
@@ -143,11 +144,13 @@ final class ToolProcess {
     /** Waits for the end of a process, and ends it where a limit is reached. */
     private Stop await(Process process, Path work, ProcessorTime processor)
             throws IOException, InterruptedException {
-        long start = System.nanoTime();
+        LimitClock clock = LimitClock.current();
+        clock.count(() -> processor.seen().toNanos());
+        long start = clock.nanos();
         boolean mainThreadDied = false;
         while (true) {
             long left = timeLimit.isEmpty() ? Long.MAX_VALUE
-                    : timeLimit.get().toMillis() - (System.nanoTime() - start) / 1_000_000;
+                    : timeLimit.get().toMillis() - (clock.nanos() - start) / 1_000_000;
             if (ended(process, Math.max(0, Math.min(left, WATCH_MILLIS)), processor)) {
                 return Stop.NONE;
             }
