@@ -17,6 +17,7 @@ import dev.synod.tlc.Search;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.adopt.SearchProgress;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.CheckedModels;
@@ -24,6 +25,7 @@ import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.JsonReport;
 import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.ModelExport;
+import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Pinning;
 import dev.synod.tlc.check.RunOptions;
 import dev.synod.tlc.check.TlcOptions;
@@ -288,9 +290,12 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     /** Pins the results that were found, and reports that instead of the differences from the old figures. */
-    private int pin(CheckedModels report) throws IOException {
+    private int pin(CheckedModels checked) throws IOException {
         warnOfIgnored("--pin", "--junit-dir", "--sarif");
-        Pinning.Result pinned = Pinning.pin(report);
+        Pinning.Result pinned = Pinning.pin(checked);
+        CheckedModels report = CheckedModels.of(checked.models().stream()
+                .map(model -> model.onlyCountsDiffer() ? model.judged(ModelVerdict.AS_EXPECTED, List.of()) : model).toList(),
+                checked.duration());
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(JsonOption.withVerdict(ExitCode.of(pinned.verdict()).status()).putPOJO("messages", pinned.lines())
@@ -415,8 +420,11 @@ final class CheckCommand implements Callable<Integer> {
         if (json) {
             return CheckListener.NONE;
         }
-        return Terminal.isInteractive() ? new ProgressBarListener()
-                : new ProgressLines(spec.commandLine().getErr()::println);
+        if (Terminal.isInteractive()) {
+            return new ProgressBarListener();
+        }
+        CheckListener lines = new ProgressLines(spec.commandLine().getErr()::println);
+        return pin ? new SearchProgress(lines) : lines;
     }
 
     private String again(Model model) {

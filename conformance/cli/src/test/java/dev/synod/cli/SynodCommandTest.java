@@ -227,4 +227,13 @@ class SynodCommandTest {
         assertThat(json.get(0).get("name").asText()).isEqualTo("clock");
         assertThat(json.get(0).get("deep").asInt()).isEqualTo(1);
     }
+
+    @Test
+    @Tag("sweep")
+    void pinningThatSucceedsReportsNoFailure() throws IOException {
+        Files.writeString(project.resolve("specs/clock/manifest.json"),
+                MANIFEST.replace("\"safety failure\",", "\"safety failure\", \"distinctStates\": 5,"));
+        assertThat(synod("check", specs(), "--model", "Broken", "--pin")).isZero();
+        assertThat(out + " " + err).contains("distinctStates 6 instead of 5").doesNotContain("FAILED");
+    }
 }

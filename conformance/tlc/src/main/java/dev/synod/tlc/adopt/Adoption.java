@@ -1,5 +1,7 @@
 package dev.synod.tlc.adopt;
 
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
@@ -12,6 +14,7 @@ import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
+import dev.synod.tlc.check.Pinning;
 import dev.synod.tlc.check.ResultKind;
 import dev.synod.tlc.manifest.EnclosingManifests;
 import dev.synod.tlc.manifest.Expectation;
@@ -21,6 +24,7 @@ import dev.synod.tlc.manifest.ManifestReader;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelExtras;
 import dev.synod.tlc.pairing.ModulePairing;
+import dev.synod.tlc.pin.ManifestWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +37,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,6 +50,12 @@ public final class Adoption {
     private static final Duration BRIEF = Duration.ofSeconds(10);
     private static final Expectation ANYTHING =
             new Expectation(ExpectedResult.UNKNOWN, Optional.empty(), OptionalLong.empty(), OptionalLong.empty(), OptionalInt.empty());
+    /** Findings about a result that rests on a reduction which is invalid, unsound or untested. */
+    private static final Set<FindingKind> DOUBTS = Set.of(FindingKind.INVALID_REDUCTION, FindingKind.LIVENESS_UNDER_SYMMETRY,
+            FindingKind.UNTESTED_REDUCTION, FindingKind.UNCONFIRMED_RESULT);
+    /** Findings because of which a violation may be spurious. */
+    private static final Set<FindingKind> DOUBTS_OF_FAILURE =
+            Set.of(FindingKind.IGNORED_CONJUNCT, FindingKind.RANDOM_CONSTANT, FindingKind.LOST_FAIRNESS);
 
     private final Suite suite;
     private final AdoptionRequest request;
@@ -52,7 +63,7 @@ public final class Adoption {
     private final CheckListener listener;
     private final ModulePairing pairing;
     private final Map<Path, Row> rows = new TreeMap<>();
-    private final Map<Path, ManifestAdditions> manifests = new TreeMap<>();
+    private final Map<Path, ManifestWriter> manifests = new TreeMap<>();
 
     /**
      * A configuration with its module.
@@ -105,7 +116,7 @@ public final class Adoption {
             }
         }
         if (!request.dryRun()) {
-            for (ManifestAdditions manifest : manifests.values()) {
+            for (ManifestWriter manifest : manifests.values()) {
                 manifest.write();
             }
         }
@@ -125,7 +136,7 @@ public final class Adoption {
         try {
             Path module = suite.namedModule().orElseGet(() -> pairing.moduleOf(config));
             Path manifest = manifestFor(config, module);
-            return Optional.of(new Pair(config, module, manifest, new ManifestAdditions(manifest).root(),
+            return Optional.of(new Pair(config, module, manifest, new ManifestWriter(manifest).root(),
                     suite.foldersNeededBy(module, settings.library())));
         } catch (UnusableInputException e) {
             return notRun(config, Status.UNUSABLE,
@@ -196,7 +207,7 @@ public final class Adoption {
     }
 
     private Row record(Pair pair, CheckedModel report) throws IOException {
-        Optional<ExpectedResult> result = ModelEntry.result(report);
+        Optional<ExpectedResult> result = result(report);
         if (result.isEmpty()) {
             boolean error = report.verdict() == ModelVerdict.UNUSABLE || report.verdict() == ModelVerdict.AS_EXPECTED;
             return new Row(pair.config(), error ? Status.UNUSABLE : Status.UNDECIDED, problem(report), Optional.of(report));
@@ -204,24 +215,43 @@ public final class Adoption {
         Outcome outcome = report.outcome().orElseThrow();
         Status status = status(pair.config(), report, result.get());
         if (status == Status.RECORDED || status == Status.EXPECTED_FAILURE) {
-            ManifestAdditions manifest = additions(pair.manifest());
-            manifest.addModel(report.model(), ModelEntry.fields(report.model(), options(pair), outcome, result.get(),
-                    library(pair.folders())));
+            ManifestWriter manifest = additions(pair.manifest());
+            // How far a search got before a violation depends on the order of the disjuncts.
+            Map<String, Long> figures = status == Status.RECORDED ? Pinning.figures(report.model(), outcome) : Map.of();
+            manifest.addModel(report.model(), options(pair), result.get(), outcome.properties(),
+                    new ManifestWriter.Measured(Pinning.runtime(outcome), figures), library(pair.folders()));
             pair.folders().forEach(manifest::addLibrary);
         }
         String detail = result.get().label() + (outcome.properties().isEmpty() ? "" : " of " + String.join(" or ", outcome.properties()))
                 + (outcome.distinct() == null ? "" : ", " + Words.of(outcome.distinct(), "state"))
                 + (ModelExtras.checkedBy(report.model()).values().stream().allMatch(List::isEmpty) ? "; it names no property" : "");
         if (result.get() == ExpectedResult.SUCCESS && request.accepted().contains(pair.config())
-                && !ModelEntry.isDoubtful(report, result.get())) {
+                && !isDoubtful(report, result.get())) {
             detail += "; --accept names it, but it does NOT fail";
         }
         return new Row(pair.config(), status, detail, Optional.of(report));
     }
 
+    /** Returns the result to expect; empty for an error or an unfinished search, which no manifest can expect. */
+    private static Optional<ExpectedResult> result(CheckedModel report) {
+        return report.outcome().filter(outcome -> report.verdict() == ModelVerdict.AS_EXPECTED).flatMap(outcome -> switch (outcome.kind()) {
+            case SUCCESS -> Optional.of(ExpectedResult.SUCCESS);
+            case SAFETY_FAILURE -> Optional.of(ExpectedResult.SAFETY_FAILURE);
+            case LIVENESS_FAILURE -> Optional.of(ExpectedResult.LIVENESS_FAILURE);
+            case DEADLOCK_FAILURE -> Optional.of(ExpectedResult.DEADLOCK_FAILURE);
+            case ASSUMPTION_FAILURE -> Optional.of(ExpectedResult.ASSUMPTION_FAILURE);
+            default -> Optional.empty();
+        });
+    }
+
+    private static boolean isDoubtful(CheckedModel report, ExpectedResult result) {
+        return report.findings().stream().map(Finding::kind)
+                .anyMatch(kind -> DOUBTS.contains(kind) || result != ExpectedResult.SUCCESS && DOUBTS_OF_FAILURE.contains(kind));
+    }
+
     private Status status(Path config, CheckedModel report, ExpectedResult result) {
         boolean named = request.accepted().contains(config);
-        if (!named && ModelEntry.isDoubtful(report, result)) {
+        if (!named && isDoubtful(report, result)) {
             return Status.DOUBTFUL;
         } else if (result == ExpectedResult.SUCCESS) {
             return Status.RECORDED;
@@ -236,10 +266,10 @@ public final class Adoption {
                 .orElse(String.join("; ", report.reasons()));
     }
 
-    private ManifestAdditions additions(Path file) throws IOException {
-        ManifestAdditions known = manifests.get(file);
+    private ManifestWriter additions(Path file) throws IOException {
+        ManifestWriter known = manifests.get(file);
         if (known == null) {
-            known = new ManifestAdditions(file);
+            known = new ManifestWriter(file);
             manifests.put(file, known);
         }
         return known;

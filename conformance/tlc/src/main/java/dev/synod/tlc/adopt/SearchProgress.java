@@ -5,9 +5,9 @@ import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.Progress;
 import org.jspecify.annotations.NullMarked;
 
-/** Passes on the progress of searches, but not their verdicts: while nothing is expected, a failure would be called ok. */
+/** Passes on the progress of searches, but not their verdicts, which mislead while the expectations are being written. */
 @NullMarked
-record SearchProgress(CheckListener listener) implements CheckListener {
+public record SearchProgress(CheckListener listener) implements CheckListener {
     @Override
     public void running(Model model) {
         listener.running(model);

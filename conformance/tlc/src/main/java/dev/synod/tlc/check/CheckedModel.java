@@ -124,6 +124,11 @@ public final class CheckedModel {
         return verdict == ModelVerdict.SKIPPED && faults.stream().anyMatch(fault -> fault.kind() == FindingKind.LEFT_OUT);
     }
 
+    /** Returns whether the model has its expected result, but not its pinned counts. */
+    public boolean onlyCountsDiffer() {
+        return verdict == ModelVerdict.UNEXPECTED && hasNote(FindingKind.CHANGED_COUNTS);
+    }
+
     boolean hasNote(FindingKind kind) {
         return notes.stream().anyMatch(note -> note.kind() == kind);
     }

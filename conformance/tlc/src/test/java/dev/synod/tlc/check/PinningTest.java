@@ -5,15 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.tlc.manifest.JsonText;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
+import dev.synod.tlc.pin.ManifestWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PinningTest {
 
@@ -138,5 +142,22 @@ class PinningTest {
         assertThat(text.set(text.root().fields().get("a"), "n", "1", List.of())).isTrue();
         assertThat(text.set(text.root().fields().get("b").items().get(1), "c", "2", List.of())).isTrue();
         assertThat(text.edited()).isEqualTo("{\"a\": {\"n\": 1}, \"b\": [1, {\"c\": 2}]}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"00:00:08, 00:01:06", "00:01:06, 00:00:08"})
+    void aNewRuntimeMovesNoModelToOtherBuilds(String before, String after) throws Exception {
+        for (String own : List.of("", ", \"synod\": {}", ", \"synod\": {\"invariants\": []}", ", \"synod\": {\"deep\": true}")) {
+            Files.writeString(folder.resolve("manifest.json"), MANIFEST.replace("\"unknown\"", '"' + before + '"' + own));
+            Files.writeString(folder.resolve("siblings.json"), SIBLINGS.replace("00:00:09", before));
+            List<Model> models = ModelFinder.models(root);
+            for (Model model : models) {
+                ManifestWriter writer = new ManifestWriter(folder.resolve(model.sibling().isEmpty() ? "manifest.json" : "siblings.json"));
+                writer.pin(model, new ManifestWriter.Measured(after, Map.of("distinctStates", 9L)));
+                writer.write();
+            }
+            assertThat(folder.resolve("manifest.json")).content().contains(after);
+            assertThat(ModelFinder.models(root)).map(Model::deep).isEqualTo(models.stream().map(Model::deep).toList());
+        }
     }
 }
