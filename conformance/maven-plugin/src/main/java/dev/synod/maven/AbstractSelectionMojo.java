@@ -1,7 +1,6 @@
 package dev.synod.maven;
 
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.Words;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
 import java.io.File;
@@ -18,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 /** Selects the models on which a goal works. */
 @NullMarked
 abstract class AbstractSelectionMojo extends AbstractToolMojo {
-    private static final int MOST_NAMED = 5;
-
 
     /**
      * Models that no manifest lists. Each {@code <model>} has a {@code <module>} and optionally a {@code <config>} (by default named
@@ -52,7 +49,7 @@ abstract class AbstractSelectionMojo extends AbstractToolMojo {
         List<Model> found = new ArrayList<>();
         for (int index = 0; models != null && index < models.size(); index++) {
             new WrittenPoms(reactor()).foreignElements(index).forEach(models.get(index)::forget);
-            models.get(index).model(inputs()).ifPresent(found::add);
+            models.get(index).model(inputs(), getLog()::warn).ifPresent(found::add);
         }
         if (config != null) {
             found.add(ModelFinder.model(sources(), inputs().locate("config", config.toPath())));
@@ -65,6 +62,7 @@ abstract class AbstractSelectionMojo extends AbstractToolMojo {
         if (found.isEmpty()) {
             throw none("model", "no manifest.json in or below it, and no configuration (.cfg)");
         }
+        found.forEach(each -> new GoalProgress(reactor()).lists(each.config().source(), true));
         List<Model> named = inputs().select("model", names(model), found, name -> ModelFinder.filter(found, List.of(name)));
         // Another module would not apply what this POM expects.
         return inputs().claim(models == null || models.isEmpty() ? SPECS : "models", named, Model::module, each -> List.of(each.module(),
@@ -84,22 +82,13 @@ abstract class AbstractSelectionMojo extends AbstractToolMojo {
         return found;
     }
 
-    /** Warns of the models that the POM's list leaves out. A parent's list of its own models leaves out none of a submodule. */
+    /** Notes the models that the POM's list leaves out. A parent's list of its own models leaves out none of a submodule. */
     private List<Model> besideListed(List<Model> listed) {
         if (reactor().isInherited("models") && listed.stream().noneMatch(each -> each.config().source().startsWith(reactor().home()))) {
             return discovered().stream().filter(other -> !isListed(other, listed)).toList();
         }
         try {
-            List<String> others = discovered().stream().filter(other -> !isListed(other, listed))
-                    .map(other -> Words.path(other.config().source())).distinct().toList();
-            if (!others.isEmpty()) {
-                String named = String.join(", ", others.subList(0, Math.min(others.size(), MOST_NAMED)))
-                        + (others.size() > MOST_NAMED ? " and " + (others.size() - MOST_NAMED) + " more (-X lists all)" : "");
-                getLog().warn(named + (others.size() == 1 ? " is" : " are") + " not checked, because <models> leaves "
-                        + (others.size() == 1 ? "it" : "them") + " out. Add a <model> for each, set <specs> to check all models of a"
-                        + " directory, or use <excludes>.");
-                others.forEach(file -> getLog().debug("not checked: " + file));
-            }
+            discovered().forEach(other -> new GoalProgress(reactor()).lists(other.config().source(), false));
         } catch (UnusableInputException | UncheckedIOException e) {
             getLog().warn("<models> may leave out other models: " + e.getMessage());
         }

@@ -112,7 +112,7 @@ abstract class AbstractSpecMojo extends AbstractMojo {
         } finally {
             new BuildTurn(session).end();
         }
-        progress.finish();
+        progress.finish(getLog());
     }
 
     /** Logs a diagnostic. In a parallel build it is one message, so that other plugins cannot print between its lines. */

@@ -180,7 +180,7 @@ public final class AuditMojo extends AbstractMojo {
                         "the directory of specifications", "name it in <specs>"));
             }
         }
-        progress.finish();
+        progress.finish(getLog());
     }
 
     private UnusableInputException noSpecifications() {

@@ -1,11 +1,15 @@
 package dev.synod.maven;
 
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.Words;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugin.logging.Log;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -16,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
 final class GoalProgress {
     /** Stands for any input of the goal. */
     static final String ANYTHING = "anything";
+    private static final int MOST_NAMED = 5;
 
     private final Reactor reactor;
     private final Map<String, Object> data;
@@ -24,8 +29,7 @@ final class GoalProgress {
     GoalProgress(Reactor reactor) {
         this.reactor = reactor;
         data = reactor.session().getRequest().getData();
-        prefix = "dev.synod " + reactor.execution().getGoal() + " "
-                + (reactor.isByHand() ? reactor.execution().getExecutionId() : reactor.execution().getLifecyclePhase()) + " ";
+        prefix = "dev.synod " + reactor.execution().getGoal() + " " + reactor.group() + " ";
     }
 
     /** Takes on a piece of work, or returns the other module that has taken it on with the same settings. */
@@ -54,8 +58,29 @@ final class GoalProgress {
         }
     }
 
+    /** Records whether this execution has a configuration among its models. One that has it outweighs all that leave it out. */
+    void lists(Path config, boolean listed) {
+        synchronized (data) {
+            data.merge(prefix + "listed " + Words.path(config), listed, (earlier, later) -> listed ? later : earlier);
+        }
+    }
+
+    private void warnOfUnlisted(Log log) {
+        String listed = prefix + "listed ";
+        List<String> others = data.keySet().stream().filter(key -> key.startsWith(listed) && Boolean.FALSE.equals(data.get(key)))
+                .map(key -> key.substring(listed.length())).sorted().toList();
+        if (!others.isEmpty()) {
+            String named = String.join(", ", others.subList(0, Math.min(others.size(), MOST_NAMED)))
+                    + (others.size() > MOST_NAMED ? " and " + (others.size() - MOST_NAMED) + " more (-X lists all)" : "");
+            log.warn(named + (others.size() == 1 ? " is" : " are") + " not checked, because <models> leaves "
+                    + (others.size() == 1 ? "it" : "them") + " out. Add a <model> for each, set <specs> to check all models of a"
+                    + " directory, or use <excludes>.");
+            others.forEach(file -> log.debug("not checked: " + file));
+        }
+    }
+
     /** Ends this execution. The last one of the build throws the errors of what no module has found. */
-    void finish() throws MojoExecutionException {
+    void finish(Log log) throws MojoExecutionException {
         Map<String, String> errors = new TreeMap<>();
         Set<String> peers = reactor.peers();
         synchronized (data) {
@@ -63,6 +88,7 @@ final class GoalProgress {
             if (!peers.stream().allMatch(name -> data.containsKey(prefix + "finished " + name))) {
                 return;
             }
+            warnOfUnlisted(log);
             String missing = prefix + "missing ";
             data.keySet().stream().filter(key -> key.startsWith(missing))
                     .forEach(key -> errors.put(key.substring(missing.length()), String.valueOf(data.get(key))));

@@ -1,19 +1,28 @@
 package dev.synod.maven;
 
+import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.Words;
 import dev.synod.tlc.expected.OwnDeadlock;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelFinder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /** A model that the pom lists: {@code <model>} with the elements below. */
 public final class ModelConfiguration {
 
     private String module;
+    private boolean moduleIsInherited;
     private String config;
     private String result = ExpectedResult.SUCCESS.label();
     private String violates;
@@ -88,9 +97,10 @@ public final class ModelConfiguration {
         this.totalStates = count;
     }
 
-    /** Unsets an element. */
+    /** Unsets an element that was written for another model. A module is kept as a default. */
     void forget(String element) {
         switch (element) {
+            case "module" -> moduleIsInherited = true;
             case "config" -> config = null;
             case "result" -> result = ExpectedResult.SUCCESS.label();
             case "violates" -> violates = null;
@@ -102,7 +112,7 @@ public final class ModelConfiguration {
     }
 
     /** Returns the model that this describes, unless it belongs to another Maven module. */
-    Optional<Model> model(GoalInputs inputs) {
+    Optional<Model> model(GoalInputs inputs, Consumer<String> warnings) {
         if (module == null) {
             throw new UnusableInputException("<model> in the pom", "no <module>", "the module's file", "add it");
         }
@@ -118,8 +128,24 @@ public final class ModelConfiguration {
         Expectation expectation = new Expectation(expected, Optional.ofNullable(violates), optional(distinctStates), optional(totalStates),
                 OptionalInt.empty());
         return inputs.locateIfHere("models", Path.of(module))
+                .map(file -> moduleIsInherited ? moduleOf(inputs.locate("models", Path.of(beside)), file, warnings) : file)
                 .map(file -> Model.of(file, inputs.locate("models", Path.of(beside)), expectation))
                 .map(model -> deadlock == null ? model : OwnDeadlock.set(model, deadlock));
+    }
+
+    /** Returns the inherited module, unless the configuration belongs to one that this does not use, which would go unchecked. */
+    private static Path moduleOf(Path config, Path inherited, Consumer<String> warnings) {
+        try {
+            Path own = ModelFinder.modelsAndStrays(config).get(0).module();
+            if (!Files.exists(own) || ModuleScan.texts(inherited, List.of()).containsKey(own)) {
+                return inherited;
+            }
+            warnings.accept(Words.path(config) + " is checked with " + Words.path(own) + ", not with " + Words.path(inherited)
+                    + ", which its <model> inherits from another. Give it a <module>.");
+            return own;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static OptionalLong optional(Long count) {

@@ -68,7 +68,18 @@ record Reactor(MavenSession session, MavenProject project, MojoExecution executi
         if (isByHand()) {
             return module.getBasedir() == null ? List.of() : List.of(execution.getExecutionId());
         }
-        return executions(module).filter(other -> phase(other).equals(execution.getLifecyclePhase())).map(PluginExecution::getId).toList();
+        return executions(module).filter(other -> group(phase(other)).equals(group())).map(PluginExecution::getId).toList();
+    }
+
+    /** Returns a name that this execution shares with its peers. */
+    String group() {
+        return isByHand() ? execution.getExecutionId() : group(String.valueOf(execution.getLifecyclePhase()));
+    }
+
+    /** A build that reaches verify is sure to run the executions of all earlier phases too. */
+    private String group(String phase) {
+        boolean verifies = session.getGoals().stream().anyMatch(Set.of("verify", "install", "deploy")::contains);
+        return verifies && UP_TO_VERIFY.matcher(phase).matches() ? "verify" : phase;
     }
 
     private Stream<PluginExecution> executions(MavenProject module) {
@@ -173,11 +184,12 @@ record Reactor(MavenSession session, MavenProject project, MojoExecution executi
     /** Returns whether a module's POM or its parents have an element for a parameter, which then wins over its property. */
     boolean configures(MavenProject module, String parameter) {
         return has(Stream.concat(module.getBuildPlugins().stream(),
-                Stream.ofNullable(module.getPluginManagement()).flatMap(managed -> managed.getPlugins().stream())), parameter);
+                Stream.ofNullable(module.getPluginManagement()).flatMap(managed -> managed.getPlugins().stream())), parameter,
+                isByHand() || module.equals(project));
     }
 
-    private boolean has(Stream<Plugin> plugins, String parameter) {
-        return plugins.filter(this::isSynod).flatMap(plugin -> Stream.concat(Stream.of(plugin), isByHand()
+    private boolean has(Stream<Plugin> plugins, String parameter, boolean onlyThisExecution) {
+        return plugins.filter(this::isSynod).flatMap(plugin -> Stream.concat(Stream.of(plugin), onlyThisExecution
                         ? plugin.getExecutions().stream().filter(other -> other.getId().equals(execution.getExecutionId()))
                         : plugin.getExecutions().stream().filter(other -> other.getGoals().isEmpty()
                                 || other.getGoals().contains(execution.getGoal()))))
@@ -191,7 +203,7 @@ record Reactor(MavenSession session, MavenProject project, MojoExecution executi
 
     /** Returns whether a parameter has its value from a parent POM. */
     boolean isInherited(String parameter) {
-        return project.getParent() != null && !isTyped(parameter) && !has(written(project), parameter)
+        return project.getParent() != null && !isTyped(parameter) && !has(written(project), parameter, true)
                 && Stream.concat(Stream.ofNullable(project.getOriginalModel()), profiles(project))
                         .noneMatch(part -> part.getProperties().containsKey("synod." + parameter));
     }

@@ -39,7 +39,7 @@ record WrittenPoms(Reactor reactor) {
         Xpp3Dom own = writtenModels.get(position(merged));
         return Arrays.stream(merged.getChildren()).filter(element -> {
             Xpp3Dom donor = writtenModels.get(position(element));
-            return own != null && donor != null && !element.getName().equals("module") && !isSameModel(own, donor);
+            return own != null && donor != null && !isSameModel(own, donor);
         }).map(Xpp3Dom::getName).toList();
     }
 

@@ -6,6 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.files.OutputFile;
 import dev.synod.junit.ModelCheck;
 import dev.synod.runtime.AlgorithmProvider;
+import dev.synod.tlc.check.CheckListener;
+import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.Checker;
+import dev.synod.tlc.check.ModelChecker;
+import dev.synod.tlc.check.Pinning;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelFinder;
+import dev.synod.tlc.pin.ManifestWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,14 +81,36 @@ class RedInputsTest {
         assertThat(failingCheck(Map.of())).contains(ALL_RED);
     }
 
-    @Test
-    void aManifestAndItsSecondRun() throws Exception {
+    private void manifest() throws IOException {
         Files.writeString(specs.resolve("manifest.json"), """
                 {"sources": [], "authors": [], "tags": [],
                  "modules": [{"path": "Red.tla", "features": [], "models": [%s]}]}
                 """.formatted(each("""
                 {"path": "%s.cfg", "runtime": "00:00:01", "mode": "exhaustive search", "result": "success"}
                 """::formatted, ",")));
+    }
+
+    @Test
+    void aSecondPinning() throws Exception {
+        manifest();
+        // The models were pinned while they passed, the second time on a slow machine.
+        for (String runtime : List.of("00:00:08", "00:01:06")) {
+            ManifestWriter writer = new ManifestWriter(specs.resolve("manifest.json"));
+            for (Model model : ModelFinder.models(specs)) {
+                long states = model.expectation().distinctStates().orElse(0) + 6;
+                writer.pin(model, new ManifestWriter.Measured(runtime, Map.of("distinctStates", states)));
+            }
+            writer.write();
+        }
+        Checker checker = new Checker(CheckSettings.defaults(project.resolve("target/synod")), CheckListener.NONE);
+        assertThat(Pinning.pin(checker.with(ModelChecker.SYNOD).run(ModelFinder.models(specs))).lines())
+                .hasSameSizeAs(MODELS).allMatch(line -> line.contains("not pinned"));
+        assertThat(failingCheck(Map.of("engine", "synod"))).contains(ALL_RED);
+    }
+
+    @Test
+    void aManifestAndItsSecondRun() throws Exception {
+        manifest();
         assertThat(failingCheck(Map.of())).contains(ALL_RED);
         assertThat(failingCheck(Map.of())).contains(ALL_RED);
     }
@@ -177,6 +207,39 @@ class RedInputsTest {
         String output = RealMaven.build(project, "verify", "-Pnightly", "-Dpassword=secret").failed();
         assertThat(output).contains(ALL_RED).doesNotContain("expected safety failure");
         assertThat(rerun(output)).contains("1 model: 1 FAILED");
+    }
+
+    /** Writes a module that passes with the configuration of RedInvariant, and returns its model. */
+    private String greenModel() throws IOException {
+        Files.writeString(specs.resolve("Green.tla"),
+                Files.readString(specs.resolve("Red.tla")).replace("Red", "Green").replace("<= 3", "<= 5"));
+        Files.copy(specs.resolve("RedInvariant.cfg"), specs.resolve("Green.cfg"));
+        return oneModel("<module>specs/Green.tla</module>");
+    }
+
+    private static String oneModel(String elements) {
+        return "<configuration><models><model>" + elements + "</model></models></configuration>";
+    }
+
+    @Test
+    void aProfileThatInheritsAnotherModelsModule() throws Exception {
+        pom(project, "red", plugin(BOUND.formatted("check") + greenModel()) + "<profiles><profile><id>nightly</id>"
+                + plugin(oneModel("<config>specs/RedInvariant.cfg</config>")) + "</profile></profiles>");
+        assertThat(RealMaven.build(project, "verify", "-Pnightly").failed())
+                .contains("1 model: 1 FAILED", "Give it a <module>");
+    }
+
+    @Test
+    void aSecondExecutionAndItsPrintedCommand() throws Exception {
+        String execution = "<execution><id>%1$s</id><phase>%1$s</phase><goals><goal>check</goal></goals>%2$s</execution>";
+        String red = oneModel("<module>specs/Red.tla</module><config>specs/RedInvariant.cfg</config>");
+        pom(project, "red", plugin("<executions>" + execution.formatted("test", greenModel())
+                + execution.formatted("verify", red) + "</executions>"));
+        assertThat(rerun(RealMaven.build(project, "verify").failed())).contains("FewTries is false");
+
+        Files.writeString(specs.resolve("Red.tla"), Files.readString(specs.resolve("Red.tla")).replace("<= 3", "<= 5"));
+        assertThat(RealMaven.build(project, "verify").passed()).containsOnlyOnce("RedView.cfg are not checked")
+                .doesNotContain("Green.cfg", "RedInvariant.cfg");
     }
 
     @Test
