@@ -106,7 +106,7 @@ final class ReplayCommand implements Callable<Integer> {
     private LimitOptions limits;
 
     @Option(names = "--time-limit", paramLabel = "TIME", defaultValue = Replayer.TIME_LIMIT_SECONDS + "s",
-            description = "The time allowed for loading the specification and for each event, rounded up to seconds; beyond "
+            description = "The CPU time for loading the specification and for each event, rounded up to seconds; beyond "
             + "it the verdict is unknown. Waiting "
                     + "for input does not count. 0 for no limit. Default: ${DEFAULT-VALUE}")
     private String timeLimit;

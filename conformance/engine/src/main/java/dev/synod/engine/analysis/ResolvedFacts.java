@@ -3,6 +3,7 @@ package dev.synod.engine.analysis;
 import dev.synod.engine.checks.Formulas;
 import dev.synod.engine.checks.LoadRequest;
 import dev.synod.engine.checks.ModelChecks;
+import dev.synod.engine.checks.ProcessIdentifiers;
 import dev.synod.engine.checks.Tool;
 import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.model.ModuleSource;
@@ -61,6 +62,9 @@ final class ResolvedFacts implements ModelFacts {
         spec = formulas.spec();
         findings.addAll(ModuleChecks.ofParser(plain));
         findings.addAll(checks.findings());
+        if (findings.stream().noneMatch(Finding::refuses)) {
+            findings.addAll(ProcessIdentifiers.shared(spec, () -> ModelLoader.of(source, configuration).engine()));
+        }
         randomConstant(plain).ifPresent(doubt -> findings.add(Finding.of(FindingKind.RANDOM_CONSTANT, doubt)));
         liveness = formulas.hasLiveness();
     }

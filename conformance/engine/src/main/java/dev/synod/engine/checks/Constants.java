@@ -48,7 +48,8 @@ public final class Constants {
                 }
             }
         }
-        return List.of();
+        // A PlusCal algorithm assumes, without saying so, that its processes differ.
+        return request.tool() == Tool.EVALUATION ? List.of() : ProcessIdentifiers.shared(engine.spec(), () -> engine);
     }
 
     private static Finding unsatisfied(Step statement, Expr assumption, String why, LoadRequest request) {

@@ -115,6 +115,7 @@ public enum FindingKind {
     TRIVIAL_SYMMETRY(Severity.WARNING),
     MISSING_PROPERTY(Severity.ERROR),
     COUNTEREXAMPLE(Severity.NOTE),
+    SHARED_PROCESS_ID(Severity.ERROR),
     PAIRED_MODULE(Severity.NOTE),
     FAILED_POSTCONDITION(Severity.NOTE),
     CAUSE(Severity.NOTE),

@@ -6,25 +6,31 @@ import dev.synod.spec.finding.Place;
 import dev.synod.spec.finding.Severity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds PlusCal that the translator passes over without a word. */
 @NullMarked
 record IgnoredText(String file, PlusCalModule module) {
-    /**
-     * Prose may follow an algorithm in its comment. It has neither the head of a process or procedure, nor a complete
-     * assignment at its start, nor a statement before a closing brace or "end".
-     */
-    private static final Pattern CODE = Pattern.compile(
-            "(?m:^|[;}])\\s*(?:fair\\s*\\+?\\s*)?process\\s*\\(?\\s*\\w+\\s*(?:=|\\\\in\\b)"
-            + "|\\A[\\s;}]*(?:\\w+\\s*:\\s*)?[\\w.\\[\\]]+\\s*:=[^\\n]*;"
-            + "|(?m:^|[;}])\\s*\\b(?:procedure|macro)\\s+\\w+\\s*\\([^()]*\\)\\s*(?:\\{|begin\\b|variables?\\b)"
-            + "|\\A[\\s;}]*(?:\\w+\\s*:(?=(?s:.*)(?::=|;|\\b(?:skip|assert|await|goto|call)\\b))"
-            + "|\\w+[^\\n]*:=|(?:assert|await|when|call|goto|if|else|either|or|while|with)\\b)"
-            + "(?s:.*)(?:}|\\bend\\s+algorithm)[\\s;*]*\\z");
+    private static final String KEYWORD = "assert|await|begin|call|define|do|either|else|elsif|end|fair|goto|if|macro|or"
+            + "|print|procedure|process|return|skip|then|variables?|when|while|with"
+            + "|CASE|CHOOSE|DOMAIN|ELSE|ENABLED|EXCEPT|IF|IN|LET|SUBSET|THEN|UNCHANGED|UNION";
+    /** A name or a number: a word that is neither a keyword nor an operator such as {@code \in}. */
+    private static final String OPERAND = "(?<![\\w\\\\])(?!(?:" + KEYWORD + ")\\b)\\w+";
+    /** Code has an operator between any two operands, unlike "is one step", and does not end in a full stop. */
+    private static final Pattern PROSE = Pattern.compile(OPERAND + "\\s+" + OPERAND + "|(?<!\\.)\\.\\s*$");
+    private static final String PROCESS = "process\\s*\\(?\\s*\\w+\\s*(?:=|\\\\in\\b)[^\\n]+?";
+    private static final String PROCEDURE = "(?:procedure|macro)\\s+\\w+\\s*\\([^()]*\\)";
+    /** The head of a process, procedure or macro, and the start of its body. */
+    private static final Pattern DECLARATION =
+            Pattern.compile("\\b(?:" + PROCESS + "|" + PROCEDURE + ")\\s*(?:(?<=\\))\\s*\\{|begin\\b|variables?\\b)");
+    private static final Pattern STATEMENT = Pattern.compile(":=|\\b(?:skip|assert|await|when|goto|call|print)\\b");
+    /** What completes a statement: a semicolon at the end of a line or a block, or an "end". */
+    private static final Pattern TERMINATOR = Pattern.compile("(?m)[^\\s;] *;[ }]*$|\\bend\\s+(?:algorithm|process)\\b");
     private static final Pattern ALGORITHM = Pattern.compile("--(?:fair\\s+)?algorithm\\s+\\w+\\s*"
             + "(?:\\{|(?:variables?|define|macro|procedure|fair|process|begin)\\b)");
     private static final Pattern OPTIONS = Pattern.compile("(?i)PlusCal\\s*options\\s*\\(([^)]*)");
@@ -33,21 +39,46 @@ record IgnoredText(String file, PlusCalModule module) {
     /** Returns the findings, given the offset at which the translator has stopped reading the algorithm. */
     List<Finding> findings(int end) {
         List<Finding> found = new ArrayList<>();
-        String algorithm = module.source.algorithm();
-        String rest = algorithm.substring(Math.min(end - module.start, algorithm.length()));
-        Matcher code = CODE.matcher(ALGORITHM.split(rest, 2)[0]);
-        if (code.find()) {
-            int skipped = code.group().length() - code.group().stripLeading().length();
-            found.add(Finding.of(FindingKind.IGNORED_TEXT, at(end + code.start() + skipped),
-                    "this PlusCal is not translated, because the algorithm ends in line " + module.ascii.line(end - 1),
-                    "Check the braces or \"end\"s before it; if it is not meant to run, put it into a comment"));
-        }
+        codeAfter(end).ifPresent(found::add);
         String text = module.ascii.text;
         ALGORITHM.matcher(text).region(end, text.length()).results().forEach(other -> found.add(warning(other.start(),
                 "this algorithm is not checked, because only the first one, in line " + module.firstLine()
                         + ", is translated", "Move it to a module of its own")));
+        found.addAll(ofOptions());
+        return found;
+    }
+
+    /**
+     * Looks at the rest of the algorithm's comment. Code that follows the algorithm directly was cut off by a brace or
+     * an "end" too many, which is an error. After a line of prose it may be a quotation, and gets a warning.
+     */
+    private Optional<Finding> codeAfter(int end) {
+        String comment = module.source.algorithm();
+        String rest = ALGORITHM.split(comment.substring(Math.min(end - module.start, comment.length())), 2)[0];
+        List<String> lines = PlainStrings.STRING.matcher(rest).replaceAll("0").lines().toList();
+        Predicate<String> mayBeCode = PROSE.asPredicate().negate();
+        boolean certain = isCode(lines.stream().takeWhile(mayBeCode).collect(Collectors.joining("\n")));
+        String code = lines.stream().map(line -> mayBeCode.test(line) ? line : "").collect(Collectors.joining("\n"));
+        if (!certain && !isCode(code) && !code.contains(":=")) {
+            return Optional.empty();
+        }
+        int last = module.ascii.line(end - 1);
+        int first = last + (int) code.lines().takeWhile(line -> line.matches("\\W*")).count();
+        return Optional.of(new Finding(FindingKind.IGNORED_TEXT, certain ? Severity.ERROR : Severity.WARNING,
+                new Place(file, first, 0), "this PlusCal is not translated, because the algorithm ends in line " + last,
+                "Check the braces or \"end\"s before it; if it is not meant to run, give it a comment of its own"));
+    }
+
+    private static boolean isCode(String text) {
+        boolean closesABlock = text.chars().filter(c -> c == '}').count() > text.chars().filter(c -> c == '{').count();
+        boolean hasStatement = STATEMENT.matcher(text).find() && (closesABlock || TERMINATOR.matcher(text).find());
+        return hasStatement || DECLARATION.matcher(text).find();
+    }
+
+    private List<Finding> ofOptions() {
+        List<Finding> found = new ArrayList<>();
         boolean read = false;
-        for (MatchResult options : OPTIONS.matcher(text).results().toList()) {
+        for (MatchResult options : OPTIONS.matcher(module.ascii.text).results().toList()) {
             if (read || !options.group().matches("(?s)PlusCal\\s*options.*")) {
                 found.add(warning(options.start(), "these options have no effect",
                         "The translator reads only the first \"PlusCal options\", in this spelling"));

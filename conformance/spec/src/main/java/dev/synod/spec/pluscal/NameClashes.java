@@ -3,6 +3,8 @@ package dev.synod.spec.pluscal;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.finding.Severity;
+import dev.synod.spec.pluscal.RenamedUses.Use;
 import dev.synod.tlc.TlaSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Reports the names that an algorithm declares more than once. The translator renames all but one declaration, and the
  * uses within their own process or procedure. Any other use silently means the one that kept its name.
+ *
+ * <p>If the processes 1 and 2 both have a label {@code cs}, that of 1 becomes {@code cs_}. Then {@code pc[1] = "cs"} is
+ * never true, which is an error, while {@code pc[2] = "cs"} means what it says. {@link RenamedUses} tells them apart.
  */
 @NullMarked
 final class NameClashes {
@@ -25,15 +30,6 @@ final class NameClashes {
     private static final String STRING_TOKEN = String.valueOf(pcal.TLAToken.STRING);
     private static final Map<String, String> DECLARING =
             Map.of("LabeledStmt", LABEL, "VarDecl", VARIABLE, "PVarDecl", VARIABLE);
-    /** Strings and the fields of records, in which a word is no name. */
-    private static final Pattern NO_NAME =
-            Pattern.compile(PlainStrings.STRING + "|(?<!\\.)\\.\\s*\\w+|[\\[,]\\s*\\w+\\s*(?:\\|->|:(?![>:]))");
-    /** The start of a comparison of pc with a string, or with a set of them. */
-    private static final String PC_IS = "\\bpc'?\\s*(?:\\[(?:[^\\[\\]]|\\[[^\\[\\]]*])*+])?'?\\s*"
-            + "(?:=|#|/=|\\\\in|\\\\notin)\\s*(?:\\{[^{}]*)?";
-    /** A comparison of a process's pc with a name, through which any string may reach it. */
-    private static final Pattern PC_IS_NAMED = Pattern.compile("\\bpc'?\\s*\\[[^\\[\\]]*]'?\\s*"
-            + "(?:=|#|/=|\\\\in\\b|\\\\notin\\b)\\s*+(?!pc\\b)[A-Za-z]");
 
     /** A declaration in a part, which is a process, a procedure or the algorithm itself. */
     private record Declaration(String kind, String name, String translated, PlusCalTree part, int line) {
@@ -42,15 +38,12 @@ final class NameClashes {
         }
     }
 
-    /** Text that the user wrote, with blanks for all else, and the offset from which it can name local variables. */
-    private record Code(String file, String text, int namesFrom) {
-    }
-
     private final String file;
     private final PlusCalModule module;
     private final List<PlusCalTree> parts;
     private final Map<String, List<Declaration>> declarations = new LinkedHashMap<>();
-    private final List<Code> code = new ArrayList<>();
+    private final WrittenText algorithm;
+    private final List<WrittenText> modules = new ArrayList<>();
 
     /** Takes the texts of the modules that extend this one, by their files. */
     NameClashes(String file, PlusCalModule module, Translator.Details details, Map<String, String> extending) {
@@ -61,15 +54,16 @@ final class NameClashes {
         for (int index = 0; index < parts.size(); index++) {
             declare(parts.get(index), renamed.get(index));
         }
-        String algorithm = module.source.algorithm();
-        code.add(new Code(file, "\n".repeat(module.firstLine() - 1) + algorithm, Integer.MAX_VALUE));
+        algorithm = new WrittenText(file, "\n".repeat(module.firstLine() - 1) + module.source.algorithm(), 0);
         Span stored = module.translation.orElse(new Span(module.start, module.start));
         StringBuilder own = new StringBuilder(TlaSource.ofModule(module.ascii.text));
-        own.replace(stored.from(), stored.to(), blank(own.substring(stored.from(), stored.to())));
-        code.add(new Code(file, own.toString(), stored.to()));
-        extending.forEach((other, text) -> code.add(new Code(other, TlaSource.ofModule(new AsciiText(text).text), 0)));
+        own.replace(stored.from(), stored.to(), WrittenText.blank(own.substring(stored.from(), stored.to())));
+        modules.add(new WrittenText(file, own.toString(), Math.min(stored.to(), own.length())));
+        extending.forEach((other, text) ->
+                modules.add(new WrittenText(other, TlaSource.ofModule(new AsciiText(text).text), 0)));
     }
 
+    /** Collects the declarations of a part. Its tree has the same shape before and after the renaming. */
     private void declare(PlusCalTree part, PlusCalTree renamed) {
         if (!part.equals(parts.get(0))) {
             add(new Declaration(kind(part), part.text("name"), renamed.text("name"), parts.get(0), line(part)));
@@ -90,7 +84,7 @@ final class NameClashes {
         declarations.computeIfAbsent(declaration.name, name -> new ArrayList<>()).add(declaration);
     }
 
-    /** Returns an error for each renamed name that is used ambiguously, and a warning for each other. */
+    /** Returns a finding for each renamed name, as severe as its worst use. */
     List<Finding> findings() {
         return declarations.values().stream().filter(all -> all.stream().anyMatch(Declaration::isRenamed))
                 .map(this::finding).toList();
@@ -99,12 +93,18 @@ final class NameClashes {
     private Finding finding(List<Declaration> clash) {
         String name = clash.get(0).name;
         String renaming = clash.stream().map(this::described).collect(Collectors.joining(", and "));
-        return inOtherPart(clash).or(() -> inText(clash))
-                .map(use -> Finding.of(FindingKind.AMBIGUOUS_NAME, use,
-                        name + " is ambiguous here: in the PlusCal translation, " + renaming,
-                        "Give each its own name"))
-                .orElseGet(() -> Finding.of(FindingKind.TRANSLATOR_WARNING, new Place(file, clash.get(0).line, 0),
-                        name + " is declared more than once: in the PlusCal translation, " + renaming, ""));
+        List<Use> uses = new ArrayList<>();
+        inOtherPart(clash).ifPresent(place -> uses.add(new Use(place, Severity.ERROR)));
+        uses.addAll(inFormulas(clash));
+        for (Severity severity : List.of(Severity.ERROR, Severity.WARNING)) {
+            Optional<Use> first = uses.stream().filter(use -> use.severity() == severity).findFirst();
+            if (first.isPresent()) {
+                return new Finding(FindingKind.AMBIGUOUS_NAME, severity, first.get().place(),
+                        name + " is ambiguous here: in the PlusCal translation, " + renaming, "Give each its own name");
+            }
+        }
+        return new Finding(FindingKind.TRANSLATOR_WARNING, Severity.NOTE, new Place(file, clash.get(0).line, 0),
+                name + " is declared more than once: in the PlusCal translation, " + renaming, "");
     }
 
     private String described(Declaration one) {
@@ -115,66 +115,59 @@ final class NameClashes {
     /** Finds a process or procedure that uses a variable which only others declare. */
     private Optional<Place> inOtherPart(List<Declaration> clash) {
         List<Declaration> variables = ofKind(clash, VARIABLE);
-        Pattern name = word(clash.get(0).name);
+        Pattern name = WrittenText.word(clash.get(0).name);
         return parts.stream().filter(part -> variables.size() > 1)
                 .filter(part -> variables.stream().noneMatch(variable -> variable.part.equals(part)))
-                .filter(part -> name.matcher(names(expressions(part))).find() && !knows(expressions(part), clash))
+                .filter(part -> name.matcher(WrittenText.onlyNames(expressions(part))).find())
+                .filter(part -> !knows(expressions(part), clash))
                 .findFirst().map(part -> new Place(file, line(part), 0));
     }
 
-    /** Finds a use of a label as a value of pc, or of a variable or an action outside the algorithm. */
-    private Optional<Place> inText(List<Declaration> clash) {
-        if (code.stream().anyMatch(each -> knows(each.text, clash))) {
-            return Optional.empty();
+    /** Finds the uses of a label as a value of pc, and of a variable or an action outside the algorithm. */
+    private List<Use> inFormulas(List<Declaration> clash) {
+        List<Use> uses = new ArrayList<>();
+        if (knows(algorithm.text(), clash) || modules.stream().anyMatch(each -> knows(each.text(), clash))) {
+            return uses;
         }
-        String name = clash.get(0).name;
         List<Declaration> labels = ofKind(clash, LABEL);
-        Optional<Place> use = Optional.empty();
         if (labels.stream().anyMatch(Declaration::isRenamed)) {
-            // The string may reach pc through a definition. It is harmless if the algorithm has it as data, as in a
-            // message's type, or if nothing reads pc.
-            String string = '"' + name + '"';
-            boolean isData = parts.stream().anyMatch(part -> expressions(part).contains(string));
-            boolean readsPc = code.stream().anyMatch(each -> word("pc").matcher(names(each.text)).find());
-            String compared = PC_IS + string + "|" + string + "\\s*[=#]\\s*pc\\b";
-            use = first(Pattern.compile(readsPc && !isData ? string : compared), code.stream());
-            if (use.isEmpty() && code.stream().skip(1).anyMatch(each -> PC_IS_NAMED.matcher(each.text).find())) {
-                // As an index, the string is a process.
-                use = first(Pattern.compile("(?<!\\[)" + string), code.stream().skip(1));
-            }
+            String string = '"' + clash.get(0).name + '"';
+            uses.addAll(usesOf(labels).asString(parts.stream().anyMatch(part -> expressions(part).contains(string))));
         }
         // Among declarations of different kinds, a variable or a process keeps the name, and is what a formula means.
-        boolean sameKind = ofKind(clash, VARIABLE).size() > 1 || labels.size() == clash.size();
-        return use.or(() -> first(word(name), code.stream().filter(each -> sameKind).map(NameClashes::visibleNames)));
+        if (ofKind(clash, VARIABLE).size() > 1 || labels.size() == clash.size()) {
+            uses.addAll(usesOf(clash).asName());
+        }
+        return uses;
+    }
+
+    private RenamedUses usesOf(List<Declaration> clash) {
+        List<String> renamed = clash.stream().filter(Declaration::isRenamed).flatMap(this::identifiers).toList();
+        List<String> keeping = clash.stream().flatMap(this::identifiers).filter(id -> !renamed.contains(id)).toList();
+        return new RenamedUses(clash.get(0).name, keeping, renamed, algorithm, modules);
+    }
+
+    /** Returns the identifiers of the processes that have a declaration: as their own, in a procedure, or globally. */
+    private Stream<String> identifiers(Declaration one) {
+        PlusCalTree root = parts.get(0);
+        return root.nodes("procs").filter(process -> one.part.equals(process) || one.part.equals(root)
+                        || PlusCalFaults.called(process, root).contains(one.part.text("name")))
+                .map(process -> tokens(process.nodes("id").flatMap(PlusCalTree::all)));
     }
 
     /** Whoever writes one of the new names has seen the translation, and knows what the old one means. */
     private static boolean knows(String text, List<Declaration> clash) {
-        return clash.stream().filter(Declaration::isRenamed).anyMatch(one -> word(one.translated).matcher(text).find());
-    }
-
-    private static Optional<Place> first(Pattern pattern, Stream<Code> texts) {
-        return texts.flatMap(each -> pattern.matcher(each.text).results()
-                .map(found -> new Place(each.file, (int) each.text.substring(0, found.end()).lines().count(), 0)))
-                .findFirst();
-    }
-
-    private static Code visibleNames(Code code) {
-        int from = Math.min(code.namesFrom, code.text.length());
-        return new Code(code.file, blank(code.text.substring(0, from)) + names(code.text.substring(from)), 0);
-    }
-
-    private static String names(String text) {
-        return NO_NAME.matcher(text).replaceAll(found -> blank(found.group()));
-    }
-
-    private static String blank(String text) {
-        return text.replaceAll("[^\\n]", " ");
+        return clash.stream().filter(Declaration::isRenamed)
+                .anyMatch(one -> WrittenText.word(one.translated).matcher(text).find());
     }
 
     /** Returns the tokens of a part's expressions and the variables that it assigns, with its macros expanded. */
     private static String expressions(PlusCalTree part) {
-        return content(part).map(node -> switch (node.kind()) {
+        return tokens(content(part));
+    }
+
+    private static String tokens(Stream<PlusCalTree> nodes) {
+        return nodes.map(node -> switch (node.kind()) {
             case "TLAToken" -> node.text("type").equals(STRING_TOKEN) ? '"' + node.text("string") + '"'
                     : node.text("string");
             case "Lhs" -> "; " + node.text("var");
@@ -196,9 +189,5 @@ final class NameClashes {
 
     private int line(PlusCalTree node) {
         return module.ascii.line(Math.max(module.start, node.start(module.ascii)));
-    }
-
-    private static Pattern word(String name) {
-        return Pattern.compile("(?<![\\w\\\\])" + Pattern.quote(name) + "\\b");
     }
 }

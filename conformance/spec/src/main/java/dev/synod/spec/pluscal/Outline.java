@@ -99,4 +99,8 @@ final class Outline {
                 ? process.text("name").equals(name) : PlusCalFaults.called(process, parts.get(0)).contains(procedure))
                 .toList();
     }
+
+    List<String> processNames() {
+        return parts.get(0).nodes("procs").map(process -> process.text("name")).toList();
+    }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,6 +32,20 @@ final class PlusCalFaults {
                         "the PlusCal translation is wrong: the with statement in line " + with.text("line") + " binds " + with.text("var")
                                 + ", and the translator replaced that by the argument for a macro parameter of the same name"
                                 + " (tlaplus/tlaplus#1224)", "Rename one of the two, and translate again"));
+    }
+
+    /**
+     * Describes a process that assigns a variable named stack. The translator takes that for the call stack, and assigns
+     * {@code stack[self]}, which is right only for a variable of a set of processes. With procedures it refuses the name itself.
+     */
+    static Optional<Finding> ownStack(PlusCalTree algorithm, Place place) {
+        Predicate<PlusCalTree> isStack = node -> node.text("var").equals("stack");
+        return algorithm.nodes("procs").filter(process -> algorithm.nodes("prcds").findAny().isEmpty())
+                .filter(process -> process.all().filter(node -> node.kind().equals("Lhs")).anyMatch(isStack))
+                .filter(process -> Boolean.parseBoolean(process.text("isEq")) || process.nodes("decls").noneMatch(isStack))
+                .findFirst().map(process -> Finding.of(FindingKind.WRONG_TRANSLATION, place,
+                        "the PlusCal translation is wrong: where process " + process.text("name") + " assigns the variable stack,"
+                                + " the translator assigns stack[self], as for its own call stack", "Rename the variable"));
     }
 
     private static Stream<PlusCalTree> bindings(PlusCalTree tree) {

@@ -172,6 +172,11 @@ public final class PlusCalModule {
         return fair;
     }
 
+    /** Returns the names of the processes in order; none if the translation needs no variable pc. */
+    public List<String> processesWithPc() {
+        return map().filter(known -> known.generates("pc")).map(known -> known.outline.processNames()).orElse(List.of());
+    }
+
     String fingerprint() {
         return Fingerprint.of(text);
     }

@@ -96,7 +96,7 @@ record PlusCalTree(String kind, Map<String, List<Object>> fields) {
             for (Object element : list) {
                 add(element, found);
             }
-        } else if (value instanceof String || value instanceof Number) {
+        } else if (value instanceof String || value instanceof Number || value instanceof Boolean) {
             found.add(value);
         } else if (value != null
                 && Stream.of("pcal.AST", "pcal.TLAExpr", "pcal.TLAToken").anyMatch(value.getClass().getName()::startsWith)) {

@@ -94,6 +94,7 @@ public record TranslationCheck(String file, PlusCalModule module) {
             PlusCalTree tree = details.tree();
             found.addAll(PlusCalFaults.capturedVariable(tree, algorithm()).map(List::of)
                     .orElseGet(() -> fairness ? PlusCalFaults.lostFairness(tree, algorithm()) : List.of()));
+            PlusCalFaults.ownStack(details.renamed(), algorithm()).ifPresent(found::add);
             if (tree.end(module.ascii) > module.start) {
                 found.addAll(new IgnoredText(file, module).findings(tree.end(module.ascii)));
             }

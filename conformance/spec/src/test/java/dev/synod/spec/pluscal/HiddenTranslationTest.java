@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spec.checks.PlusCalTranslation;
 import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.Severity;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +104,12 @@ class HiddenTranslationTest {
             warning ¦ have no effect ¦ { { a: skip } } *)~(* PlusCal options (-label) PlusCal options (-sf)
             warning ¦ have no effect ¦ { { a: skip } } *)~(* Pluscal options (-sf)
                     ¦                ¦ { { a: skip } } }
+                    ¦                ¦ { { a: skip } }~Note: n := n + 1 is one step; a real counter needs a lock.
+                    ¦                ¦ { { a: skip } }~while one waits, the others stay in {0, 1}
+                    ¦                ¦ { { a: skip } }~process 1 = writer~process p \\in {2, 3}: readers
+            warning ¦ M.tla:4        ¦ { { a: skip } }~An earlier version had~process (q = 2) { b: skip }
+            warning ¦ ends in line 2 ¦ { { a: skip } }~Example: x := {0, 1}
+            error   ¦ M.tla:3        ¦ { { a: skip } }~b: print "all is well" } }
                     ¦                ¦ { { a: skip } }~Note: each process in {1, 2} sets x := 1, as the algorithm says.
                     ¦                ¦ { { a: skip } }~(* process (q = 2) { b: skip } *)
             """)
@@ -118,5 +125,43 @@ class HiddenTranslationTest {
     void theTranslatorsOwnWarningsArePassedOn() {
         String text = module("(* PlusCal options (-sf, -termination) *)\n(* --fair algorithm M { { a: skip } } *)");
         assertThat(findings(text, "", "Termination")).singleElement().asString().contains("Option `sf'", "--fair");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '¦', textBlock = """
+            NOTE    ¦ = "p"      ¦ = "c"       ¦ I == pc["c"] = "Use" /\\ "Use" # pc["c"]
+            ERROR   ¦ = "p"      ¦ = "c"       ¦ I == pc["c"] = "Use" /\\ "Use" # pc["p"]
+            NOTE    ¦ \\in 1..N  ¦ = N + 1     ¦ I == pc[N+1] \\in {"Done", "Use"}
+            NOTE    ¦ \\in Ps    ¦ \\in Cs     ¦ I == \\A c, d \\in Cs, p \\in Ps : pc[c] = "Use" /\\ WF_vars(Use(d))
+            ERROR   ¦ \\in Ps    ¦ \\in Cs     ¦ I == \\A c \\in Cs, p \\in Ps : pc[p] = "Use"
+            ERROR   ¦ \\in Ps    ¦ \\in Cs     ¦ All == Cs \\cup Ps  I == {c \\in All : pc[c] = "Use"}
+            ERROR   ¦ \\in Ps    ¦ \\in Cs     ¦ J == \\A c \\in Cs : TRUE  At(c) == pc[c] = "Use"  I == At(Any(Ps))
+            ERROR   ¦ = 2        ¦ = 3         ¦ I == \\A i \\in 1..3 : pc[i] = "Use"
+            ERROR   ¦ = 2        ¦ = 3         ¦ I == \\A i \\in ProcSet : pc[i] = "Use"
+            ERROR   ¦ = 2        ¦ = 3         ¦ I == pc[owner] # "Use"
+            WARNING ¦ = 1        ¦ \\in {2, 3} ¦ I == pc[2] = "Use"
+            WARNING ¦ = "p"      ¦ = "c"       ¦ At(i, l) == pc[i] = l  I == At("c", "Use")
+            """)
+    void aUseIsJudgedByItsProcess(Severity severity, String renamed, String keeping, String formulas) {
+        String algorithm = """
+                (* --algorithm M { variable owner;
+                     process (P %s) { Use: owner := self } process (C %s) { Use: owner := self } } *)
+                """.formatted(renamed, keeping);
+
+        assertThat(findings(module(algorithm + formulas), "")).map(Finding::severity).containsExactly(severity);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '¦', textBlock = """
+            true  ¦ variable stack; process (p \\in S) { a: stack[1] := 1 }
+            true  ¦ variable stack; macro set(s) { s := 1 } process (p = 1) { a: set(stack) }
+            true  ¦ process (p = 1) variable stack; { a: stack := 1 }
+            false ¦ process (p \\in S) variable stack; { a: stack := 1 }
+            false ¦ variable stack; { a: stack := 1 }
+            false ¦ variable stack; process (p = 1) { a: print stack }
+            """)
+    void aVariableNamedStackIsRefusedOnlyIfItIsMistranslated(boolean refused, String algorithm) {
+        assertThat(findings(module("(* --algorithm M { " + algorithm + " } *)"), "")).hasSize(refused ? 1 : 0)
+                .allMatch(found -> found.refuses() && found.message().contains("stack[self]"));
     }
 }

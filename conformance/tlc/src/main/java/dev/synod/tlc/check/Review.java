@@ -114,12 +114,13 @@ final class Review {
     }
 
     /**
-     * Returns why the model is unusable: its configuration has a line that would not take effect. The
+     * Returns why the model is unusable: its configuration has a line that would not take effect, or a process would not run. The
      * other errors are left to the checker, whose result a report must have.
      */
     List<Finding> refusal() {
         return findings().stream()
                 .filter(finding -> finding.kind() == FindingKind.IGNORED_VALUE || finding.kind() == FindingKind.LOST_OVERRIDE
+                        || finding.kind() == FindingKind.SHARED_PROCESS_ID
                         || finding.kind() == FindingKind.WRONG_LEVEL && finding.refuses()).toList();
     }
 

@@ -1,0 +1,65 @@
+package dev.synod.spec.pluscal;
+
+import dev.synod.spec.finding.Place;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * An algorithm or the formulas of a module, as the user wrote them. Comments and the translation are blanked out, so
+ * the lines are those of the file.
+ *
+ * @param namesFrom the offset from which the translation's variables and actions are in scope
+ */
+@NullMarked
+record WrittenText(String file, String text, int namesFrom) {
+    /** A word is no name in a string, in {@code r.field}, in {@code [field |-> 1]} or in {@code [field : S]}. */
+    private static final Pattern NO_NAME =
+            Pattern.compile(PlainStrings.STRING + "|(?<!\\.)\\.\\s*\\w+|[\\[,]\\s*\\w+\\s*(?:\\|->|:(?![>:]))");
+    /** The head of a definition, up to its {@code ==}. */
+    private static final String HEAD = "\\b\\w+\\s*(?:\\([^()]*\\))?\\s*==";
+
+    Stream<MatchResult> find(String regex) {
+        return Pattern.compile(regex).matcher(text).results();
+    }
+
+    /** Returns where a variable or an action of the translation is named. */
+    Stream<MatchResult> usesOf(String name) {
+        return word(name).matcher(onlyNames(text)).results().filter(use -> use.start() >= namesFrom);
+    }
+
+    Place place(int offset) {
+        return new Place(file, (int) text.substring(0, offset + 1).lines().count(), 0);
+    }
+
+    /** Returns the bodies of the definitions of a name. */
+    Stream<String> definitionsOf(String name) {
+        return find(word(name) + "\\s*==((?s:.*?))(?=" + HEAD + "|\\n\\S|\\z)").map(found -> found.group(1));
+    }
+
+    /**
+     * Returns what an expression at an offset stands for: {@code S} for the {@code p} of {@code \A p, q \in S}, nothing
+     * for that of {@code Op(p) ==}, and otherwise the expression itself.
+     */
+    Optional<String> rangeOf(String expression, int offset) {
+        String quantified = "(?:\\s*,\\s*\\w+)*\\s*\\\\in\\b([^:|]*?)(?=:|\\||(?:,\\s*\\w+\\s*)+\\\\in\\b)";
+        String parameter = "[\\w\\s,]*\\)\\s*==";
+        Optional<MatchResult> nearest = find(word(expression.strip()) + "(?:" + quantified + "|" + parameter + ")")
+                .filter(binding -> binding.end() <= offset).reduce((earlier, later) -> later);
+        return nearest.isEmpty() ? Optional.of(expression) : nearest.map(binding -> binding.group(1));
+    }
+
+    static String onlyNames(String text) {
+        return NO_NAME.matcher(text).replaceAll(found -> blank(found.group()));
+    }
+
+    static String blank(String text) {
+        return text.replaceAll("[^\\n]", " ");
+    }
+
+    static Pattern word(String name) {
+        return Pattern.compile("(?<![\\w\\\\])" + Pattern.quote(name) + "\\b");
+    }
+}
