@@ -56,6 +56,10 @@ final class RecordCommand implements Callable<Integer> {
                         "correct the name, or add a subclass of Recordings with @AutoService(Recordings.class) to the tests and rebuild");
             }
         }
+        if (classPath.runsOldCode()) {
+            throw new UnusableInputException("synod record", "that the old code would run", "the code as it is now",
+                    "do what the warning says; nothing was written");
+        }
         Path from = specs();
         Path into = traces != null ? traces : from.resolveSibling("traces");
         PrintWriter out = json.text();

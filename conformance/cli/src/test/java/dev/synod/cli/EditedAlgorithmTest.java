@@ -2,7 +2,11 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.explore.audit.Audit;
 import dev.synod.files.OutputFile;
+import dev.synod.runtime.Algorithms;
+import dev.synod.tlc.check.CheckListener;
+import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.classpath.UserClasses;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +15,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,5 +74,52 @@ class EditedAlgorithmTest {
         OutputFile.writeString(project.resolve("target/classes/META-INF/services/dev.synod.runtime.AlgorithmProvider"),
                 "dev.synod.algorithms.paxos.paxos.Mine");
         assertThat(run().ending(2)).contains("several algorithms named paxos", "PaxosProvider", "Mine");
+    }
+
+    @Test
+    void theAdvisedRecordingRunsTheNewCodeAndNoOtherWritesAnything() throws Exception {
+        for (String folder : List.of("specs/lib", "specs/mutex/lib", "specs/mutex/ricart-agrawala", "traces/mutex/ricart-agrawala")) {
+            try (Stream<Path> files = Files.list(Path.of("../..", folder))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    OutputFile.copy(file, project.resolve(folder).resolve(file.getFileName()));
+                }
+            }
+        }
+        // In both the code and the specification, a process now notes its own number as the highest.
+        Path module = project.resolve("specs/mutex/ricart-agrawala/RicartAgrawala.tla");
+        Files.writeString(module, Files.readString(module).replace("UNCHANGED <<highest, deferred>>",
+                "highest' = [highest EXCEPT ![p] = n] /\\ UNCHANGED deferred"));
+        Path source = project;
+        for (String name : List.of("RicartAgrawalaProvider", "RicartAgrawala")) {
+            String file = "src/main/java/dev/synod/algorithms/mutex/ricartagrawala/" + name + ".java";
+            source = compile(file, Files.readString(Path.of("../../impl/algorithms", file))
+                    .replace(".withOurNumber(n)", ".withOurNumber(n).withHighest(n)"));
+        }
+        String calm = "traces/mutex/ricart-agrawala/calm.ndjson";
+        String specs = " --specs " + project.resolve("specs");
+        String advised = auditOfEditedClasses().replaceFirst("(?s).*again: synod ([^\n]*).*", "$1") + specs;
+
+        assertThat(CommandRun.of(("record ricart-agrawala" + specs).split(" ")).ending(2)).contains("nothing was written");
+        FileTime edited = Files.getLastModifiedTime(source);
+        Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(60)));
+        assertThat(CommandRun.of(advised.split(" ")).ending(2)).contains("the old code would run");
+        assertThat(project.resolve(calm)).hasSameBinaryContentAs(Path.of("../..", calm));
+
+        Files.setLastModifiedTime(source, edited);
+        assertThat(CommandRun.of(advised.split(" ")).ending(0)).contains("calm.ndjson  ok");
+        assertThat(auditOfEditedClasses()).doesNotContain(".ndjson");
+    }
+
+    private String auditOfEditedClasses() throws Exception {
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        try (UserClasses edited = new UserClasses(List.of(project.resolve("target/classes")), before)) {
+            Thread.currentThread().setContextClassLoader(edited);
+            Audit audit = new Audit(project.resolve("specs"), project.resolve("traces"),
+                    CheckSettings.defaults(project.resolve("target/synod")), project.resolve("target/failures"));
+            return String.join("\n", audit.extent(Audit.Extent.BASIC).brief(true).oneModel(true)
+                    .run(Algorithms.named("ricart-agrawala"), 1, 1, 20, CheckListener.NONE, line -> { }).stories());
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
+        }
     }
 }

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.explore.RecordedTraces.Expectation;
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.recordings.Recordings;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecFolders;
+import dev.synod.tlc.Folders;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
@@ -56,7 +59,8 @@ public final class TraceRecording {
      *
      * @param specs  the folder of specifications
      * @param traces the folder of recorded traces
-     * @throws UnusableInputException if there are expectations that cannot be read
+     * @throws UnusableInputException if there are expectations that cannot be read, or if a good trace would become a rejected one
+     *                                or the reverse; nothing is written then
      */
     public static List<Recorded> record(Recordings recordings, Path specs, Path traces) throws IOException {
         SpecFolders folders = new SpecFolders(List.of(specs));
@@ -68,9 +72,10 @@ public final class TraceRecording {
                 ? RecordedTraces.expectations(folder) : Map.of();
         List<String> order = new ArrayList<>();
         Map<String, Expectation> now = new TreeMap<>();
+        Path drafts = TemporaryFiles.directory("synod-record-");
         try (Replayer replayer = Replayer.of(folders)) {
             recordings.recordFor((name, text, about) -> {
-                Path file = folder.resolve(name + EXTENSION);
+                Path file = drafts.resolve(name + EXTENSION);
                 OutputFile.writeString(file, text);
                 Expectation expectation = expectation(replayer.replay(file), about);
                 if (now.put(name + EXTENSION, expectation) == null) {
@@ -78,6 +83,15 @@ public final class TraceRecording {
                 }
                 return expectation.verdict().equals("diverged");
             });
+            order.forEach(name -> requireSameVerdict(folder, new Recorded(name, now.get(name), before.get(name))));
+            for (String name : order) {
+                OutputFile.copy(drafts.resolve(name), folder.resolve(name));
+            }
+        } catch (IllegalStateException | NoSuchElementException e) {
+            throw new UnusableInputException(recordings.getClass().getName(), "a trace that cannot be recorded: " + e.getMessage(),
+                    "recordings that fit the code and the specification", "run the audit; nothing was written");
+        } finally {
+            Folders.delete(drafts);
         }
         ObjectNode verdicts = JSON.createObjectNode();
         order.forEach(name -> put(verdicts.putObject(name), now.get(name)));
@@ -90,6 +104,16 @@ public final class TraceRecording {
         return order.stream().map(name -> new Recorded(name, now.get(name), before.get(name))).toList();
     }
 
+    /** A trace may diverge at another event than before. With another verdict it no longer shows what it is kept for. */
+    private static void requireSameVerdict(Path folder, Recorded trace) {
+        if (trace.before() != null && !trace.before().verdict().equals(trace.now().verdict())) {
+            throw new UnusableInputException(folder.resolve(trace.name()).toString(),
+                    "the verdict " + trace.now().verdict() + " for its new recording", trace.before().verdict() + ", as before",
+                    "correct the code or the specification, or else the verdict in " + RecordedTraces.EXPECTATIONS
+                            + "; nothing was written");
+        }
+    }
+
     private static Expectation expectation(ReplayResult result, String about) {
         String verdict = result.verdict() instanceof Verdict.Ok && !result.complete() ? "incomplete" : result.verdict().word();
         if (result.verdict() instanceof Verdict.Diverged diverged) {
@@ -97,6 +121,10 @@ public final class TraceRecording {
                     diverged.divergence().closest().conjunct(), about);
         } else if (result.verdict() instanceof Verdict.Malformed malformed) {
             String error = malformed.error();
+            if (!error.matches("(?s).*found .*, expected.*")) {
+                // It has no part to record, as when the specification does not load.
+                throw new IllegalStateException(error);
+            }
             return new Expectation(verdict, null, null,
                     error.substring(error.indexOf("found "), error.indexOf(", expected")), about);
         }

@@ -59,6 +59,7 @@ public class Audit {
     private final ReadWriteLock machine = new ReentrantReadWriteLock();
     private final Map<String, AuditTotals> totals = new ConcurrentHashMap<>();
     private final Map<String, Findings> unfinished = new ConcurrentHashMap<>();
+    private final Map<String, String> remarks = new ConcurrentHashMap<>();
     private boolean explored;
     private boolean brief;
     private boolean oneModel;
@@ -403,8 +404,8 @@ public class Audit {
     /** Returns the verdict of a report that this audit has made in one line, with what was checked if it passed. */
     public String verdictLine(Report report) {
         return switch (report.standing()) {
-            case WRONG -> "FAILED";
-            case UNDECIDED -> "unknown";
+            case WRONG -> "FAILED" + remarks.getOrDefault(report.algorithm(), "");
+            case UNDECIDED -> "unknown" + remarks.getOrDefault(report.algorithm(), "");
             default -> totals.getOrDefault(report.algorithm(), AuditTotals.NONE).passed();
         };
     }
@@ -436,6 +437,7 @@ public class Audit {
     private Report report(String name, Findings findings) {
         unfinished.remove(name);
         totals.put(name, findings.totals());
+        remarks.put(name, findings.onlyOutdated().map(": "::concat).orElse(""));
         return new Report(name, findings.all().stream().map(Row::of).toList(), findings.explanations());
     }
 

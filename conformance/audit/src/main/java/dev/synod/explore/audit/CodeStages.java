@@ -59,7 +59,8 @@ final class CodeStages {
             List<Schedule> schedules = large
                     ? Sizes.schedules(algorithm, sample.schedules(), sample.seed(), sample.steps())
                     : Schedule.sweep(algorithm, sample.schedules(), sample.seed(), sample.steps());
-            replays.schedules(algorithm, schedules, main.map(named -> named.forTraces(module, library)), progress);
+            replays.schedules(algorithm, schedules,
+                    main.filter(MainModel::holdsInEveryRun).map(named -> named.forTraces(module, library)), progress);
         });
     }
 

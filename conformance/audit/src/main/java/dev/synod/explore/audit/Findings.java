@@ -3,6 +3,7 @@ package dev.synod.explore.audit;
 import dev.synod.files.OutputFile;
 import dev.synod.runtime.FailedMachineException;
 import dev.synod.runtime.values.InvalidMachineException;
+import dev.synod.tlc.Words;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,6 +29,10 @@ final class Findings {
     private final List<String> explanations = new ArrayList<>();
     private final List<String> symptoms = new ArrayList<>();
     private final List<String> bookkeeping = new ArrayList<>();
+    /** For each row that differs only from a record, the kind of that record. */
+    private final List<String> outdated = new ArrayList<>();
+    /** The rows of single models and traces, which are too many for a summary. */
+    private final List<Finding> itemized = new ArrayList<>();
     private final Set<Omission> omissions = EnumSet.noneOf(Omission.class);
     /** Whether a check has failed and explained why. */
     private volatile boolean stopped;
@@ -44,6 +50,7 @@ final class Findings {
     }
 
     void addModel(Finding finding) {
+        itemized.add(finding);
         add(finding);
         if (finding.grade() != Grade.NOT_RUN) {
             models++;
@@ -51,6 +58,7 @@ final class Findings {
     }
 
     void addRecordedTrace(Finding finding) {
+        itemized.add(finding);
         add(finding);
         traces++;
     }
@@ -61,6 +69,24 @@ final class Findings {
         proofs++;
         invariants.stream().filter(each -> (each + " ").startsWith(mainName + " ")).findFirst()
                 .ifPresent(stated -> mainProof = mainProof.or(() -> Optional.of(stated)));
+    }
+
+    /** Notes that the row which was added last differs only from a record, such as "pinned counts". */
+    void noteOutdated(String records) {
+        outdated.add(records);
+    }
+
+    /** Returns a line that says so and what still holds, if only records differ. */
+    Optional<String> onlyOutdated() {
+        long failed = all.stream().filter(row -> row.grade() == Grade.WRONG || row.grade() == Grade.UNDECIDED).count();
+        if (failed == 0 || failed > outdated.size()) {
+            return Optional.empty();
+        }
+        String ofModels = Words.of(models, "model") + " with the expected result"
+                + (mainName.isEmpty() ? "" : ", so " + mainName + " holds in the main model");
+        Stream<String> others = all.stream().filter(row -> row.grade() == Grade.GOOD && !itemized.contains(row)).map(Finding::what);
+        return Optional.of("only " + String.join(" and ", outdated.stream().distinct().toList()) + " differ. Still passing: "
+                + Stream.concat(Stream.of(ofModels).filter(any -> models > 0), others).collect(Collectors.joining("; ")));
     }
 
     /** Notes a kind of check that is left out, so that the last line names it. */
@@ -76,6 +102,7 @@ final class Findings {
 
     void addMainInvariant(String name, Finding finding) {
         mainName = name;
+        itemized.add(finding);
         add(finding);
         mainInvariant = Optional.of(finding);
     }
@@ -156,7 +183,7 @@ final class Findings {
     }
 
     List<String> explanations() {
-        return Stream.of(explanations, symptoms, bookkeeping).flatMap(List::stream).toList();
+        return Stream.of(onlyOutdated().stream().toList(), explanations, symptoms, bookkeeping).flatMap(List::stream).toList();
     }
 
     /** Writes the trace of a failure. */

@@ -78,7 +78,7 @@ final class InvariantCheck {
             }
         }
         choices.forEach(choice -> inapplicable.removeAll(choice.invariants()));
-        main.map(MainModel::invariant).ifPresent(inapplicable::remove);
+        main.filter(MainModel::holdsInEveryRun).map(MainModel::invariant).ifPresent(inapplicable::remove);
         return choices.stream().filter(choice -> !choice.isEmpty()).toList();
     }
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.NullMarked;
  * @param invariant the main safety property, which the model checks
  * @param instance  the model's bounds, in the author's words
  * @param steps     in how many steps of a simulated run the invariant is evaluated; empty for all
- * @param conditional the other invariants that are not evaluated in simulated runs
+ * @param conditional the invariants that are evaluated neither in simulated runs nor in the neighbours of models
  */
 @NullMarked
 record MainModel(Model model, String invariant, String instance, Optional<Long> steps, Set<String> conditional) {
@@ -65,11 +65,11 @@ record MainModel(Model model, String invariant, String instance, Optional<Long> 
             throw new UnusableInputException(file.toString(), "the main invariant " + invariant,
                     "an invariant that " + name + " checks " + choices(checked), "correct the name, or add it to the model");
         }
-        if (entry.conditional().containsKey(invariant)) {
-            throw new UnusableInputException(file.toString(), "the main invariant " + invariant + " under \"conditional\"",
-                    "a main invariant that holds in every run", "remove it there, or name another main invariant");
-        }
         return new MainModel(model, invariant, entry.instance(), entry.steps(), entry.conditional().keySet());
+    }
+
+    boolean holdsInEveryRun() {
+        return !conditional.contains(invariant);
     }
 
     private static boolean isEligible(Model model) {

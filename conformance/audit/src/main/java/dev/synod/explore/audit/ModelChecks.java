@@ -73,7 +73,7 @@ final class ModelChecks {
             Stream.concat(expecting(ExpectedResult.SAFETY_FAILURE).stream(), unlive).forEach(failing ->
                     conditional.addAll(failing.expectation().violates().isPresent()
                             ? ExpectedViolations.of(failing.expectation()) : configuration(failing).names(kind)));
-            main.map(MainModel::invariant).ifPresent(conditional::remove);
+            main.filter(MainModel::holdsInEveryRun).map(MainModel::invariant).ifPresent(conditional::remove);
             return own.names(kind).stream().filter(name -> spec.definition(name).isPresent() && !conditional.contains(name)).toList();
         }
     }
@@ -123,11 +123,16 @@ final class ModelChecks {
                     grade == Grade.NOT_RUN ? "not run" : model.verdict().label() + ": " + result
                     + (model.upToDate() ? " (up to date)" : ""),
                     grade, model.outcome().map(o -> o.distinct()).orElse(null), null, null, null));
-            if (grade == Grade.GOOD && main.isPresent() && main.get().model().name().equals(model.model().name())) {
+            if (model.onlyCountsDiffer()) {
+                findings.noteOutdated("pinned counts");
+            }
+            boolean holds = grade == Grade.GOOD || model.onlyCountsDiffer();
+            if (holds && main.isPresent() && main.get().model().name().equals(model.model().name())) {
                 Optional<ModelScope> scope = ModelScope.of(model.model(), library);
-                String covered = scope.map(ModelScope::text).orElse("actions not counted");
+                String covered = scope.map(ModelScope::text).orElse("actions not counted")
+                        + (main.get().holdsInEveryRun() ? "" : "; conditional, so not checked in neighbours or simulated runs");
                 String verdict = "ok: " + main.get().invariant() + " (" + main.get().instance() + "; " + covered + ")";
-                findings.addMainInvariant(main.get().invariant(), new Finding("main invariant", verdict, grade,
+                findings.addMainInvariant(main.get().invariant(), new Finding("main invariant", verdict, Grade.GOOD,
                         model.outcome().map(Outcome::distinct).orElse(null), null, null, null));
                 scope.filter(found -> !found.missing().isEmpty()).ifPresent(found -> findings.add(
                         new Finding("actions that it lacks", String.join(", ", found.missing()), Grade.GOOD)));

@@ -14,16 +14,21 @@ import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.PropertyChoice;
 import dev.synod.replay.validated.TraceText;
 import dev.synod.runtime.AlgorithmProvider;
+import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.Mutant;
 import dev.synod.tlc.Words;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +104,8 @@ final class ReplayChecks {
         long leaving = report.failures().size() - unknown - violating;
         if (count(report, Verdict.Malformed.class) == report.failures().size()) {
             findings.add(finding(report, "FAILED: " + leaving + " could not be validated", Grade.WRONG));
+        } else if (report.failures().stream().allMatch(run -> undoneAction(run).isPresent())) {
+            findings.add(finding(report, "FAILED: " + leaving + " came to rest while an action was possible", Grade.WRONG));
         } else if (leaving > 0) {
             findings.add(finding(report, "FAILED: " + leaving + " left the specification", Grade.WRONG));
         } else if (violating > 0) {
@@ -115,6 +122,9 @@ final class ReplayChecks {
     void explain(AlgorithmProvider<?, ?> algorithm, Conformance.Failure failure, PropertyChoice invariants, String options) {
         Path file = failures.resolve(algorithm.name() + "-" + failure.schedule().seed() + ".ndjson");
         Findings.write(file, failure.trace());
+        undoneAction(failure).ifPresent(action -> findings.explain(algorithm.name() + ": the policy \"" + failure.schedule().policy()
+                + "\" comes to rest while " + action + " is possible. If that is intended, let the provider's optional() return Set.of(\""
+                + action + "\"). Otherwise the policy must take that action, and the machine must enable it"));
         StringBuilder replay = new StringBuilder("synod replay " + Words.shell(file));
         if (!(failure.result().verdict() instanceof Verdict.Diverged)) {
             replay.append(options);
@@ -128,6 +138,12 @@ final class ReplayChecks {
         } else {
             findings.explain(TraceText.of(failure.result(), replay.toString()));
         }
+    }
+
+    /** Returns the action that is still possible at the end of a run whose steps are all allowed. */
+    private static Optional<String> undoneAction(Conformance.Failure run) {
+        return run.result().verdict() instanceof Verdict.Diverged diverged && diverged.divergence().atEnd()
+                ? Optional.of(diverged.divergence().closest().action()) : Optional.empty();
     }
 
     private static long count(Conformance.Report report, Class<? extends Verdict> kind) {
@@ -164,6 +180,9 @@ final class ReplayChecks {
                 : otherwise > 0 ? "out of date: " + otherwise + " rejected for another reason" : "ok: each rejected for its reason";
         Grade grade = surviving > 0 ? Grade.WRONG : otherwise > 0 ? Grade.UNDECIDED : Grade.GOOD;
         findings.add(new Finding(all.size() + " mutants", verdict, grade));
+        if (grade == Grade.UNDECIDED) {
+            findings.noteOutdated("the stated reasons of mutants");
+        }
     }
 
     List<Outcome> recordedIn(Path folder, String name, boolean brief) {
@@ -183,7 +202,12 @@ final class ReplayChecks {
 
     private List<Outcome> recorded(Path folder, String name, Replayer judging) {
         List<Outcome> outcomes = RecordedTraces.check(folder, judging);
+        List<Outcome> unexpected = new ArrayList<>();
         for (Outcome outcome : outcomes) {
+            if (outcome.expected().verdict().equals("diverged") && outcome.result().verdict() instanceof Verdict.Ok) {
+                accepted(outcome);
+                continue;
+            }
             findings.addRecordedTrace(new Finding("trace " + outcome.trace().getFileName(),
                     (outcome.asExpected() ? "ok: " : "out of date: now ") + outcome.result().verdict().word()
                             + (outcome.result().complete() || !outcome.asExpected()
@@ -191,20 +215,43 @@ final class ReplayChecks {
                             + alone(outcome.result().second()),
                     outcome.asExpected() ? Grade.GOOD : Grade.UNDECIDED, null, outcome.result().events(), null,
                     outcome.result().actionsCovered() + " of " + outcome.result().actions().size()));
+            if (!outcome.asExpected()) {
+                unexpected.add(outcome);
+                if (!(outcome.result().verdict() instanceof Verdict.Unknown)) {
+                    findings.noteOutdated("recorded traces");
+                }
+            }
         }
-        List<Outcome> unexpected = outcomes.stream().filter(outcome -> !outcome.asExpected()).toList();
         unexpected.stream().limit(EXPLAINED_TRACES)
                 .forEach(outcome -> findings.explainLast(Words.path(outcome.trace()) + " is out of date: " + outcome.difference()));
         if (unexpected.size() > EXPLAINED_TRACES) {
             findings.explainLast("and " + Words.of(unexpected.size() - EXPLAINED_TRACES, "more recorded trace"));
         }
         if (!unexpected.isEmpty()) {
-            String remedy = TraceRecording.all().containsKey(name) ? "record them again: synod record " + name
+            String remedy = TraceRecording.all().containsKey(name) ? "record them again: synod record " + name + classPath(name)
                     : "record them again, and correct " + Words.path(folder.resolve(RecordedTraces.EXPECTATIONS));
             findings.explainLast("To see the difference, run: synod replay " + Words.shell(Words.path(unexpected.get(0).trace())));
             findings.explainLast("If the specification was changed on purpose, and nothing else fails, " + remedy);
         }
         return outcomes;
+    }
+
+    /** The audit goes on, because a later check may show what harm the step does. */
+    private void accepted(Outcome forbidden) {
+        findings.addRecordedTrace(new Finding("trace " + forbidden.trace().getFileName(), "FAILED: a forbidden trace is accepted",
+                Grade.WRONG));
+        String guard = forbidden.expected().conjunct() == null ? "" : ", which it rejected by " + forbidden.expected().conjunct();
+        findings.explainLast("The specification now accepts " + Words.path(forbidden.trace()) + guard + ". Restore the condition; if"
+                + " the run is meant to be allowed, change its verdict to \"ok\" in " + RecordedTraces.EXPECTATIONS);
+    }
+
+    /** Returns the option with which the command line runs the classes of this audit, and not the copies in its jar. */
+    private static String classPath(String name) {
+        Stream<Object> code = Stream.concat(Algorithms.all().stream().filter(algorithm -> algorithm.name().equals(name)),
+                Stream.ofNullable(TraceRecording.all().get(name)));
+        return code.map(each -> each.getClass().getProtectionDomain().getCodeSource().getLocation())
+                .map(location -> Path.of(URI.create(location.toString()))).filter(Files::isDirectory).distinct()
+                .map(classes -> " --classpath " + Words.shell(Words.path(classes))).collect(Collectors.joining());
     }
 
     /** Returns what only one of the two evaluators judged, as the end of a verdict; mostly nothing. */

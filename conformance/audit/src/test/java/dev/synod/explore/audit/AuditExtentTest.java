@@ -10,16 +10,24 @@ import dev.synod.explore.explorer.Tally;
 import dev.synod.explore.steps.StepCheck;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
+import dev.synod.runtime.Machine;
+import dev.synod.runtime.Policy;
 import dev.synod.runtime.Step;
+import dev.synod.runtime.Turn;
 import dev.synod.runtime.Variant;
 import dev.synod.runtime.simulation.Simulation;
+import dev.synod.runtime.system.Options;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.Checker;
+import dev.synod.tlc.check.Pinning;
+import dev.synod.tlc.manifest.ModelFinder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,9 +77,13 @@ class AuditExtentTest {
     }
 
     private Audit.Report audit(Extent extent) throws InterruptedException {
+        return audit(extent, new Tally.Provider());
+    }
+
+    private Audit.Report audit(Extent extent, Tally.Provider provider) throws InterruptedException {
         Audit audit = new Audit(folder.resolve("specs"), folder.resolve("traces"),
                 CheckSettings.defaults(folder.resolve("work")), folder.resolve("failures")).brief(true).extent(extent);
-        Audit.Report report = audit.run(new Tally.Provider(), 4, 1, 50, CheckListener.NONE, line -> { });
+        Audit.Report report = audit.run(provider, 4, 1, 50, CheckListener.NONE, line -> { });
         lastLines = audit.verdictLine(report) + "\n" + audit.omissions().orElse("");
         return report;
     }
@@ -280,5 +292,87 @@ class AuditExtentTest {
                 .containsSubsequence("old.ndjson is out of date", "record them again");
         assertThat(wrong.standing()).isEqualTo(Standing.WRONG);
         assertThat(String.join("\n", wrong.stories())).containsSubsequence("implies Low", "old.ndjson is out of date");
+    }
+
+    /** Makes the model quick and the main one. Its invariant holds only under its constraint if the bound is low. */
+    private void mainModel(int bound) throws IOException {
+        edit("manifest.json", "00:10:00", "00:00:01");
+        edit("Tally.tla", "\nSpec ==", "\nLow == \\A p \\in Node : count[p] < " + bound
+                + "\nEarly == \\A p \\in Node : count[p] < 2\nSpec ==");
+        edit("MCTally.cfg", "SPECIFICATION", "INVARIANT Low CONSTRAINT Early SPECIFICATION");
+        Files.writeString(file("siblings.json"), """
+                {"main": {"model": "MCTally", "invariant": "Low", "instance": "1 node"},
+                 "unviolated": {"Low": "An example."}, "siblings": []}
+                """);
+    }
+
+    private void recording(int countsTo, String verdict) throws IOException {
+        Path traces = Files.createDirectories(folder.resolve("traces/tally"));
+        try (OutputStream trace = Files.newOutputStream(traces.resolve("run.ndjson"))) {
+            Simulation.of(Tally.countingTo(countsTo)).nodes(1).seed(1).steps(500).record(trace);
+        }
+        Files.writeString(traces.resolve("verdicts.json"), "{\"run.ndjson\": {\"verdict\": \"" + verdict + "\"}}");
+    }
+
+    @Test
+    void theMainInvariantMayBeConditional() throws Exception {
+        mainModel(3);
+        assertThat(audit(Extent.WITHOUT_PROOFS).standing()).isEqualTo(Standing.WRONG);
+
+        edit("siblings.json", "\"1 node\"", "\"1 node\", \"conditional\": {\"Low\": \"Early on.\"}");
+        assertThat(audit(Extent.WITHOUT_PROOFS).standing()).isEqualTo(Standing.GOOD);
+        assertThat(lastLines).contains("ok: Low", "conditional, so not checked in neighbours");
+    }
+
+    @Test
+    void theFirstLineSaysThatOnlyRecordsDifferUnlessAForbiddenTraceIsAccepted() throws Exception {
+        mainModel(5);
+        edit("manifest.json", "\"success\"", "\"success\", \"distinctStates\": 9");
+        recording(7, "ok");
+        assertThat(audit(Extent.BASIC).stories().get(0)).startsWith("only pinned counts and recorded traces differ")
+                .contains("Low holds", "4 simulated schedules");
+        assertThat(lastLines).startsWith("FAILED: only pinned counts");
+
+        Pinning.pin(new Checker(CheckSettings.defaults(folder.resolve("work")), CheckListener.NONE)
+                .run(ModelFinder.models(file(""))));
+        recording(4, "diverged");
+        Audit.Report accepted = audit(Extent.BASIC);
+        assertThat(accepted.standing()).isEqualTo(Standing.WRONG);
+        assertThat(accepted.stories()).singleElement().asString().contains("now accepts", "its verdict to \"ok\"");
+
+        recording(4, "ok");
+        assertThat(audit(Extent.BASIC).standing()).isEqualTo(Standing.GOOD);
+    }
+
+    @Test
+    void aPolicyThatRestsIsToldOfOptionalActions() throws Exception {
+        Set<String> optional = new HashSet<>();
+        Tally.Provider resting = new Tally.Provider() {
+            @Override
+            public Policy<Tally.Count> policy(String name, Machine<Tally.Count, Tally.Message> machine, Options options) {
+                return new Policy<>() {
+                    @Override
+                    public void start(Turn<Tally.Count> turn) {
+                        turn.take("Step");
+                    }
+
+                    @Override
+                    public void received(Turn<Tally.Count> turn, Record message) { }
+
+                    @Override
+                    public void timeout(Turn<Tally.Count> turn) { }
+                };
+            }
+
+            @Override
+            public Set<String> optional() {
+                return optional;
+            }
+        };
+        assertThat(audit(Extent.WITHOUT_PROOFS, resting).stories().get(0))
+                .contains("the policy \"counts\" comes to rest", "optional() return Set.of(\"Step\")");
+
+        optional.add("Step");
+        assertThat(audit(Extent.WITHOUT_PROOFS, resting).standing()).isEqualTo(Standing.GOOD);
     }
 }

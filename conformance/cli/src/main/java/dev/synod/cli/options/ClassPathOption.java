@@ -33,6 +33,7 @@ public final class ClassPathOption {
             description = "Directories and jars with your own algorithms and mutants, or edited bundled ones, separated as for java. "
                     + "Repeatable. Default: target/classes and target/test-classes, if the algorithm that you name is not a bundled one")
     private List<String> paths = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
     /**
      * Runs a command with the class path.
@@ -65,6 +66,11 @@ public final class ClassPathOption {
         }
     }
 
+    /** Returns whether {@link #around} has warned that the code which runs is not the user's latest. */
+    public boolean runsOldCode() {
+        return !warnings.isEmpty();
+    }
+
     private List<Path> entries(List<String> algorithms, boolean all) {
         List<Path> entries = paths.stream().flatMap(Pattern.compile(Pattern.quote(File.pathSeparator))::splitAsStream)
                 .filter(entry -> !entry.isEmpty()).map(Path::of).toList();
@@ -83,7 +89,7 @@ public final class ClassPathOption {
     }
 
     /** Warns if a bundled algorithm runs although the working directory has other code for it. */
-    private static void warnOfUnusedClasses(List<String> algorithms, boolean runsAlgorithms, PrintWriter err) {
+    private void warnOfUnusedClasses(List<String> algorithms, boolean runsAlgorithms, PrintWriter err) {
         if (hasOwnAlgorithms()) {
             SpecFolders own = new SpecFolders(List.of(Path.of("specs")));
             algorithms.stream().filter(name -> own.folder(name).isPresent()).forEach(name -> warn(err, name
@@ -110,7 +116,8 @@ public final class ClassPathOption {
         return Files.isRegularFile(CLASSES.resolve("META-INF/services/" + AlgorithmProvider.class.getName()));
     }
 
-    private static void warn(PrintWriter err, String warning) {
+    private void warn(PrintWriter err, String warning) {
+        warnings.add(warning);
         err.println("warning: " + warning);
         err.flush();
     }
