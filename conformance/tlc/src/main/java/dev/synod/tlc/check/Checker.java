@@ -527,13 +527,14 @@ public final class Checker {
                 Optional.of(reductions.without(plan.dropped())));
         boolean replaces = !recorded && plan.suspicion() != Reductions.Suspicion.NONE;
         Path log = log(model).resolveSibling(WorkFiles.nameOf(model) + (replaces ? ".log" : ".unreduced.log"));
+        UnreducedSearch unreduced = new UnreducedSearch(first, plan, recorded, trusted);
         // A brief run of TLC would share its process, and with it the CPU time.
-        ModelRun run = runOf(model, config, optioned.options()).timeLimit(limitAfter(first)).brief(false).build();
+        ModelRun run = runOf(model, config, optioned.options()).timeLimit(unreduced.limit(limitAfter(first))).brief(false).build();
         Runnable restoreClock = LimitClock.ofCpuTime().use();
         try {
             Attempts second = runWithinBudget(optioned, reduced.folder().map(run::in).orElse(run), log,
                     Optional.of(engine.orElseGet(EngineRunner::load)));
-            return new UnreducedSearch(first, plan, recorded, trusted).decide(second, warnings);
+            return unreduced.decide(second, warnings);
         } finally {
             restoreClock.run();
         }

@@ -2,8 +2,10 @@ package dev.synod.tlc.check;
 
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
+import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.tlc.check.ModelSearcher.Attempts;
 import dev.synod.tlc.result.CheckResult;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,16 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record UnreducedSearch(Attempts first, Reductions.Plan plan, boolean recorded, boolean trusted) {
+    /**
+     * Returns the CPU time for the search, given the most that it may take. A correct model is often infinite without
+     * its VIEW. Unless something was found against its recorded result, a build should not wait for all of that.
+     */
+    Duration limit(Duration most) {
+        boolean mayBeEndless = trusted && plan.dropped().contains(Keyword.VIEW) && !isInvalid()
+                && !(first.result() instanceof CheckResult.ToolCrash);
+        return mayBeEndless ? Collections.min(List.of(most, first.time().plusSeconds(20))) : most;
+    }
+
     /** Returns the search that decides the model, and adds to the warnings if that is the reduced one. */
     Attempts decide(Attempts second, List<Finding> warnings) {
         String dropped = Reductions.named(plan.dropped());
