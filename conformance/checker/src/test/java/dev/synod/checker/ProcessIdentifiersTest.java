@@ -22,10 +22,10 @@ class ProcessIdentifiersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            A and C both have the identifier 1 | {1, 4} | skip                  | EXTENDS M
-            B and C both have the identifier 3 | {3}    | skip                  | EXTENDS M
-            B and C both have the identifier 3 | {3}    | skip | CONSTANT S VARIABLES x, pc I == INSTANCE M Spec == I!Spec
-                                               | {4, 5} | skip                  | EXTENDS M
+            A and C both have the identifier 1 | {1, 4} | skip | EXTENDS M
+            B and C both have the identifier 3 | {3}    | skip | EXTENDS M
+            B and C both have the identifier 3 | {3}    | skip | CONSTANT S VARIABLE x, pc I==INSTANCE M Spec==I!Spec
+                                               | {4, 5} | skip | EXTENDS M
                                                | {1}    | while (TRUE) { x := 1 } | EXTENDS M
             """)
     void aProcessThatNeverRunsIsRefused(String said, String set, String body, String model) throws Exception {

@@ -52,7 +52,8 @@ public final class ProcessIdentifiers {
                 for (Value id : SetValue.cast(new Evaluator(engine).value(sets.get(index))).explicit().toArray()) {
                     String first = owners.putIfAbsent(id, processes.get(index));
                     if (first != null) {
-                        return Optional.of(Finding.of(FindingKind.SHARED_PROCESS_ID, Place.of(sets.get(index).position()),
+                        Place place = Place.of(sets.get(index).position());
+                        return Optional.of(Finding.of(FindingKind.SHARED_PROCESS_ID, place,
                                 "the processes " + first + " and " + processes.get(index) + " both have the identifier "
                                         + ValueText.brief(id) + ", with which only " + first + " runs",
                                 "Give each process an identifier of its own"));

@@ -97,11 +97,17 @@ public final class Watch {
     public void tick() {
         if ((++ticks & CLOCK_EVERY) == 0) {
             LimitException.checkInterrupt();
-            if (limited && System.nanoTime() - earliest > 0 && clock.nanos() - deadline > 0) {
+            if (limited && System.nanoTime() - earliest > 0 && isPastDeadline()) {
                 late = true;
                 throw new LimitException("the evaluation takes too long");
             }
         }
+    }
+
+    private boolean isPastDeadline() {
+        long left = deadline - clock.nanos();
+        earliest = System.nanoTime() + left;
+        return left < 0;
     }
 
     /** Makes evaluations those of a model check: they use {@link StrictComparisons}, and record what TLC warns of. */

@@ -6,6 +6,7 @@ import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.search.ClassSteps.Expansion;
 import dev.synod.engine.search.ClassSteps.Node;
 import dev.synod.engine.tree.Budgets;
+import dev.synod.engine.tree.ProcessorClock;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Value;
@@ -133,12 +134,12 @@ public final class ReductionSearch {
 
     private void beginPhase() {
         stepsLeft = stepsOfAPhase;
-        deadline = LimitClock.current().nanos() + timeOfAPhase.toNanos();
+        deadline = ProcessorClock.nanos() + timeOfAPhase.toNanos();
     }
 
     private boolean isOver() {
         LimitException.checkInterrupt();
-        return disagreement != null || stepsLeft <= 0 || LimitClock.current().nanos() - deadline > 0;
+        return disagreement != null || stepsLeft <= 0 || ProcessorClock.nanos() - deadline > 0;
     }
 
     /** Collects the initial states, and returns whether these are all. TLC checks a property's initial predicate once for each class. */

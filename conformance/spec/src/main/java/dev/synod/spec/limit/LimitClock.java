@@ -1,8 +1,10 @@
 package dev.synod.spec.limit;
 
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,7 +29,11 @@ public final class LimitClock {
 
     /** Returns a clock of CPU time, on which a busy machine gets as far as an idle one. */
     public static LimitClock ofCpuTime() {
-        return new LimitClock();
+        LimitClock clock = new LimitClock();
+        // Work that has filled the heap hardly runs any more, so the garbage collector counts too.
+        clock.count(() -> TimeUnit.MILLISECONDS.toNanos(ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionTime).sum()));
+        return clock;
     }
 
     /** Returns the clock of this thread. */
