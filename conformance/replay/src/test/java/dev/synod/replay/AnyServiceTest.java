@@ -80,7 +80,7 @@ class AnyServiceTest {
         assertThat(replay(TRACE.constant("AtLeastOnce", true), twice + 1)).contains(OK);
         assertThat(replay(TRACE.constant("AtLeastOnce", true), twice + 0)).contains("ReadIsFresh:");
         assertThat(replay(TRACE.constant("AtLeastOnce", false), twice + 1)).contains("RunsOnce:");
-        assertThat(replay(TRACE.constant("ClientNext", true), twice + 1)).contains("not a constant");
+        assertThat(replay(TRACE.constant("ClientNext", true), twice + 1)).contains("constants are Node, AtLeastOnce");
     }
 
     /** Two replicas of a number to which a command appends its digit. Now and then they break a rule. */

@@ -83,11 +83,13 @@ public final class Constants {
         LoadRequest request = formulas.request();
         List<String> declared = plain.constants().stream().map(Symbol::name).toList();
         List<Finding> found = new ArrayList<>();
+        List<String> settable = Stream.concat(declared.stream(),
+                plain.names().keySet().stream().filter(name -> hasDefault(plain, name)).sorted()).toList();
         request.supplied().forEach((name, origin) -> {
-            if (!declared.contains(name) && !hasDefault(plain, name)) {
+            if (!settable.contains(name)) {
                 found.add(Finding.of(FindingKind.IGNORED_VALUE, Place.NONE, origin + " gives a value for " + name
                         + ", which is not a constant of " + plain.name() + ".tla",
-                        declared.isEmpty() ? "It has no constants" : "Its constants are " + String.join(", ", declared)));
+                        declared.isEmpty() ? "It has no constants" : "Its constants are " + String.join(", ", settable)));
             }
         });
         List<Symbol.Declared> missing = formulas.spec().constants().stream().filter(constant -> declared.contains(constant.name())

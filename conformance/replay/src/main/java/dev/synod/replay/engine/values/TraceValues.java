@@ -118,7 +118,7 @@ public final class TraceValues {
             if (nullValue == null) {
                 SpecException error = SpecException.inHeader(origin -> "a null value, but " + origin
                     + " does not say which constant it stands for. "
-                        + "Add \"null\":\"NAME\" to " + origin + ", with a constant of the specification");
+                        + "Add \"null\":\"NAME\" to " + origin + ", with a constant of the specification, or log another value");
                 error.initCause(new UndeclaredNull());
                 throw error;
             }
