@@ -334,6 +334,7 @@ public final class AuditMojo extends AbstractMojo {
         try {
             Path tables = OutputFile.writeString(work.toPath().resolve("audit.txt").normalize(), reports.stream()
                     .map(report -> String.join("\n", Audit.table(report)) + "\n").collect(Collectors.joining("\n")));
+            AuditSummary.kinds(reports, audit.withoutMachine()).ifPresent(getLog()::info);
             getLog().info(AuditSummary.total(audit, reports) + "; details: " + Words.path(tables));
             if (reports.stream().noneMatch(report -> report.standing() == Audit.Standing.WRONG)) {
                 audit.omissions().ifPresent(getLog()::info);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** The short form of an audit: one line for each algorithm, and one for all. */
@@ -33,6 +34,16 @@ final class AuditSummary {
                     .forEach(row -> text.append("  " + report.algorithm() + ", " + row.what() + ": " + row.verdict() + "\n"));
         }
         return text.toString();
+    }
+
+    /** Says how many of the specifications are implemented; empty if all are, or none. */
+    static Optional<String> kinds(List<Audit.Report> reports, List<String> withoutMachine) {
+        long others = reports.stream().filter(report -> withoutMachine.contains(report.algorithm())).count();
+        long algorithms = reports.size() - others;
+        if (others == 0 || algorithms == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(Words.of(algorithms, "algorithm") + ", and " + Words.of(others, "specification") + " without code");
     }
 
     static String total(Audit audit, List<Audit.Report> reports) {

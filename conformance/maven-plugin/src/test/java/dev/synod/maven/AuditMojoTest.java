@@ -57,7 +57,8 @@ class AuditMojoTest {
         assertThat(String.join("\n", log.lines))
                 .containsPattern("two-locks +ok: MutualExclusion \\(2 processes, opposite lock orders; 4 of 4 actions, from Init\\) "
                         + "in \\d+ states; proved MutualExclusion")
-                .containsPattern("voting +ok: VotesAreSafe").contains("2 of 2 specifications ok");
+                .containsPattern("voting +ok: VotesAreSafe")
+                .contains("1 algorithm, and 1 specification without code", "2 of 2 specifications ok");
     }
 
     @Test

@@ -11,10 +11,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 enum Omission {
     OTHER_MODELS("other models", "synod audit NAME"),
-    NEIGHBOURS("neighbours of models", "synod audit NAME"),
+    NEIGHBOURS("models with other bounds", "synod audit NAME"),
     OTHER_INVARIANTS("other invariants", "synod audit NAME"),
-    ENABLED_STEPS("enabled steps", "synod audit NAME"),
-    ADVERSARIAL_SCHEDULES("adversarial schedules", "synod audit NAME"),
+    ENABLED_STEPS("the search for steps that the code lacks", "synod audit NAME"),
+    ADVERSARIAL_SCHEDULES("runs with aimed faults", "synod audit NAME"),
     PROGRESS("progress", "synod audit NAME"),
     PROOFS("proofs", "synod audit NAME"),
     UNSUPPORTED_STEPS("the comparison of steps", "not supported; the table says why"),

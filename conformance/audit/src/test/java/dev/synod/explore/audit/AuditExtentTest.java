@@ -103,8 +103,9 @@ class AuditExtentTest {
         assertThat(basic.standing()).isEqualTo(Standing.GOOD);
         assertThat(audit.verdictLine(basic)).contains("14 of 14 actions, from Init").doesNotContain("proof");
         assertThat(audit.omissions().orElseThrow())
-                .startsWith("Not run: other models, neighbours of models, other invariants, enabled steps, "
-                + "adversarial schedules, progress, proofs (synod audit synod); exploration");
+                .startsWith("Not run: other models, models with other bounds, other invariants, "
+                + "the search for steps that the code lacks, "
+                + "runs with aimed faults, progress, proofs (synod audit synod); exploration");
 
         Audit.Report full = audit.extent(Extent.FULL).run(silent, 4, 1, 50, CheckListener.NONE, line -> { });
         assertThat(verdicts(full)).contains("enabled steps: FAILED: code and specification differ")
