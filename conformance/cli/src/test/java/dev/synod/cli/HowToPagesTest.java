@@ -63,13 +63,21 @@ class HowToPagesTest {
     @Test
     void theReadmeHasTheSameExamples() throws IOException {
         String readme = page("../../README.md");
-        assertThat(firstBlock(readme, "tla")).isEqualTo(firstBlock(page("proofs.md"), "tla"));
+        assertThat(firstBlock(readme, "tla")).isEqualTo(firstBlock(page("first-model.md"), "tla"));
+        assertThat(readme.lines()).containsSequence(firstBlock(page("proofs.md"), "tla"));
         assertThat(firstBlock(readme, "xml")).isEqualTo(firstBlock(page("maven.md"), "xml"));
+    }
+
+    @Test
+    void theReadmesFailureIsReal() throws IOException {
+        List<String> shown = firstBlock(page("../../README.md"), "console");
+        run(shown.get(0), 0);
+        assertThat(run(shown.get(1), 1)).containsSubsequence(shown.subList(2, shown.size()));
     }
 
     private String run(String prompt, int status) {
         List<String> arguments = Stream.of(prompt.substring("$ synod ".length()).split(" "))
-                .map(word -> word.endsWith(".tla") ? directory.resolve(word).toString() : word).toList();
+                .map(word -> word.matches(".*\\.(tla|ndjson)") ? directory.resolve(word).toString() : word).toList();
         return CommandRun.of(arguments).ending(status).replace(directory + directory.getFileSystem().getSeparator(), "");
     }
 
