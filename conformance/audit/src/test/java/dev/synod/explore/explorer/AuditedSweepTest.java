@@ -51,7 +51,7 @@ class AuditedSweepTest {
         assertThat(explorer(wrong, "Graph").tlc(false).run().outcome()).isEqualTo(Exploration.Outcome.DIFFERENT);
         // Some of many schedules have that graph too, and end the audit before its explorer.
         assertThat(audit.run(wrong, 200, 1, 100, new CheckListener() {}, line -> { }).rows()).extracting(Audit.Row::verdict)
-                .anyMatch(verdict -> verdict.matches("FAILED: \\d+ left the specification"));
+                .anyMatch(verdict -> verdict.matches("FAILED: \\d+ came to rest while an action was possible"));
         // One schedule misses that graph, but the comparison of steps does not.
         assertThat(audit.run(wrong, 1, 1, 100, new CheckListener() {}, line -> { }).rows()).extracting(Audit.Row::verdict)
                 .contains("FAILED: code and specification differ");
