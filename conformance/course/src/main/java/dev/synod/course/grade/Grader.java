@@ -27,15 +27,18 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -55,6 +58,8 @@ public final class Grader implements Closeable {
     private final boolean versions;
     /** The files that the last submission lacks or has changed, for the table of points. */
     private final List<String> remarks = new ArrayList<>();
+    /** The findings about the last submission that were made when its code could no longer be run. */
+    private final Set<Finding> untried = Collections.newSetFromMap(new IdentityHashMap<>());
     private boolean metLabLimit;
 
     private Grader(Lab lab, Path specifications, Limits limits, boolean versions) throws IOException {
@@ -137,6 +142,7 @@ public final class Grader implements Closeable {
         boolean hasCode = missing.stream().noneMatch(file -> file.endsWith(".java"));
         reviews.clear();
         remarks.clear();
+        untried.clear();
         missing.forEach(file -> remarks.add("missing " + file));
         changed.forEach(file -> remarks.add("changed " + file));
         Map<String, byte[]> classes = new HashMap<>();
@@ -177,10 +183,10 @@ public final class Grader implements Closeable {
                 difference = machines.difference();
                 reviews.addAll(replayers.reviews());
                 passedAllTests = replayers.passedAllTests();
-                new PartCharges(lab, found).charge((criterion, actions) -> {
+                new PartCharges(lab, found, untried::contains).charge((criterion, actions) -> {
                     // What the criteria have learnt about the whole code need not hold of a part.
                     replayers.beginSubmission(own ? null : trusted.algorithm());
-                    return judge(criterion, all -> machines.in(trusted.algorithm(), actions::contains), submission.files());
+                    return judge(criterion, machines, all -> actions::contains, submission);
                 });
             } finally {
                 replayers.beginSubmission(null);
@@ -263,8 +269,19 @@ public final class Grader implements Closeable {
 
     private Finding judge(Criterion criterion, SubmittedMachines machines, Submission submission) throws InterruptedException {
         // A student's project has no reference that could take the other actions.
-        return judge(criterion, actions -> machines.in(trusted.algorithm(),
-                actions.isEmpty() || !lab.hasReference() ? action -> true : actions::contains), submission.files());
+        return judge(criterion, machines, actions -> actions.isEmpty() || !lab.hasReference() ? action -> true : actions::contains,
+                submission);
+    }
+
+    /** Judges with the submission's code for the actions that a function selects, given those that the criterion names. */
+    private Finding judge(Criterion criterion, SubmittedMachines machines, Function<Set<String>, Predicate<String>> submitted,
+            Submission submission) throws InterruptedException {
+        long failuresBefore = machines.ownFailures();
+        Finding finding = judge(criterion, actions -> machines.in(trusted.algorithm(), submitted.apply(actions)), submission.files());
+        if (machines.isGivenUp() && machines.ownFailures() == failuresBefore) {
+            untried.add(finding);
+        }
+        return finding;
     }
 
     Finding judge(Criterion criterion, Function<Set<String>, AlgorithmProvider<?, ?>> machines, Map<String, String> files)

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class PartCharges {
     private static final String ACTIONS = "actions";
-    private static final String GIVEN_UP = "times before, and is given up";
 
     /** Judges a criterion again, with the submission's code for some actions and the reference's for the others. */
     interface Isolated {
@@ -26,11 +26,17 @@ final class PartCharges {
 
     private final Lab lab;
     private final List<Finding> found;
+    private final Predicate<Finding> isUntried;
 
-    /** Takes the findings of all criteria, in their order, and changes that list. */
-    PartCharges(Lab lab, List<Finding> found) {
+    /**
+     * Takes the findings of all criteria, in their order, and changes that list.
+     *
+     * @param isUntried whether a finding was made when the code could no longer be run
+     */
+    PartCharges(Lab lab, List<Finding> found, Predicate<Finding> isUntried) {
         this.lab = lab;
         this.found = found;
+        this.isUntried = isUntried;
     }
 
     void charge(Isolated isolated) throws InterruptedException {
@@ -84,9 +90,8 @@ final class PartCharges {
     }
 
     /** A process that was ended too often fails at whatever step comes next, which says nothing about that step. */
-    private static boolean blamesAStep(Finding finding) {
-        return finding.decided() && finding.part().isPresent()
-                && finding.story().stream().noneMatch(line -> line.contains(GIVEN_UP));
+    private boolean blamesAStep(Finding finding) {
+        return finding.decided() && finding.part().isPresent() && !isUntried.test(finding);
     }
 
     private static Finding charged(String source, Finding finding) {

@@ -77,6 +77,16 @@ public final class SubmittedMachines implements Closeable {
     private int sample = 1;
     private boolean oneByOne;
     private LookUp last;
+    private long ownFailures;
+
+    /** The code was not asked for a step, because its process has ended too often. */
+    private static final class GivenUpException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        GivenUpException() {
+            super("its process had to be started " + MOST_STARTS + " times before, and is given up");
+        }
+    }
 
     /** The last look-up of answers. Those for the other choices of arguments follow it, and need not hash the state again. */
     private record LookUp(MachineAction<?> action, List<Object> given, Answers answers) {
@@ -170,16 +180,28 @@ public final class SubmittedMachines implements Closeable {
             try {
                 known.put(chosen, answered(machine, options, action, List.of(arguments)).get(0));
             } catch (IOException e) {
-                known.put(chosen, new FailedMachineException(machine.self(), described(machine, action, arguments), e.getMessage(), null));
+                known.put(chosen, new FailedMachineException(machine.self(), described(machine, action, arguments), e.getMessage(),
+                        e instanceof GivenUpException ? e : null));
             }
         }
         Object answer = known.steps.getOrDefault(chosen, Step.disabled());
         if (answer instanceof FailedMachineException failed) {
+            ownFailures += failed.getCause() instanceof GivenUpException ? 0 : 1;
             throw failed;
         }
         Step<S> step = (Step<S>) answer;
         // Policies recognise an unchanged state by its identity, and then need not ask again.
         return step.enabled() && step.next().equals(arguments.get(0)) ? step.leadingTo((S) arguments.get(0)) : step;
+    }
+
+    /** Returns how often a step has failed that the code was really asked for. */
+    public synchronized long ownFailures() {
+        return ownFailures;
+    }
+
+    /** Returns whether the process has ended so often that each new step fails without being tried. */
+    public synchronized boolean isGivenUp() {
+        return starts > MOST_STARTS;
     }
 
     private Node node(Machine<?, ?> machine, Options options) {
@@ -325,7 +347,7 @@ public final class SubmittedMachines implements Closeable {
         }
         if (process == null || !process.isAlive()) {
             if (++starts > MOST_STARTS) {
-                throw new IOException("its process had to be started " + MOST_STARTS + " times before, and is given up");
+                throw new GivenUpException();
             }
             process = sandbox.machines(provider, classes);
         }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,6 +24,16 @@ class PartChargesTest {
     private static final Finding WRONG = new Finding(0, true, List.of("a step is wrong"), Optional.empty(),
             Optional.ofNullable(LAB.parts().get("ReceiveMarker")));
 
+    @Test
+    void aStepThatWasNeverTriedIsChargedToNoPart() throws Exception {
+        List<Finding> found = new ArrayList<>(Collections.nCopies(IDS.size(), RIGHT));
+        found.set(IDS.indexOf("progress"), WRONG);
+
+        new PartCharges(LAB, found, WRONG::equals).charge((criterion, actions) -> WRONG);
+
+        assertThat(found).filteredOn(finding -> finding.share() == 0).containsExactly(WRONG);
+    }
+
     @ParameterizedTest
     @CsvSource({"ReceiveMarker, , under-way progress", "Record, , beginning progress", "none alone, , under-way progress",
         "none alone, beginning, beginning progress", "ReceiveMarker, paying, paying under-way progress"})
@@ -33,7 +44,7 @@ class PartChargesTest {
             found.set(IDS.indexOf(failed), WRONG);
         }
 
-        new PartCharges(LAB, found).charge((criterion, actions) -> actions.contains(faulty) ? WRONG : RIGHT);
+        new PartCharges(LAB, found, finding -> false).charge((criterion, actions) -> actions.contains(faulty) ? WRONG : RIGHT);
 
         assertThat(IntStream.range(0, IDS.size()).filter(i -> found.get(i).share() == 0).mapToObj(IDS::get))
                 .containsExactly(losing.split(" "));
