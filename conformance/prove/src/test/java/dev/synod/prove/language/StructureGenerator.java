@@ -17,9 +17,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class StructureGenerator {
     static final String ROOT = "mine/Top";
-    private static final String ORDER = """
-            EXTENDS Integers, TLAPS
-            Less(a, b) == a < b
+    private static final String DEFINITIONS = """
+            EXTENDS Declared
+            Pair == N = N /\\ TRUE
             All == \\A a, b \\in Int : a < b
             Both(a, b) == a < b /\\ TRUE
             Marked(a, b) == TRUE /\\ (part :: a < b)
@@ -49,11 +49,13 @@ final class StructureGenerator {
         random = new SplittableRandom(seed);
         bound = 2 + random.nextInt(5);
         value = bound + oneOf(List.of(-1, 0, 1, 2));
-        temporal = random.nextInt(4) == 0;
+        temporal = random.nextInt(3) == 0;
         spelling = oneOf(SPELLINGS);
         subject = random.nextBoolean() ? Subject.CONSTANT : oneOf(List.of(Subject.values()));
-        link = oneOf(List.of(Link.values()));
-        site = subject == Subject.CONSTANT ? oneOf(List.of(Site.values())) : Site.NOWHERE;
+        link = random.nextInt(6) == 0 ? Link.IN_A_STEP : oneOf(List.of(Link.values()));
+        // An automatic proof cites no assumption, so one of an inner module would be the same as none.
+        List<Site> sites = temporal ? List.of(Site.HOME, Site.PROOF, Site.ROOT) : List.of(Site.values());
+        site = subject == Subject.CONSTANT ? oneOf(sites) : Site.NOWHERE;
     }
 
     /** The modules by their paths, and whether the goal follows from the root's assumptions. */
@@ -61,7 +63,7 @@ final class StructureGenerator {
     }
 
     Layout next() {
-        modules.put("lib/Order", ORDER);
+        modules.put("lib/Order", "EXTENDS Integers, TLAPS Less(a, b) == a < b");
         modules.put("lib/Bounds", "EXTENDS Integers CONSTANT K Val == K Below(b) == Val < b /\\ Val = Val");
         modules.put("lib/Declared", "EXTENDS Order, Limits CONSTANT N VARIABLE x");
         modules.put("lib/Limits", "Max == " + (bound - 1));
@@ -77,7 +79,7 @@ final class StructureGenerator {
             modules.put(folder + "/Home_proofs", home(true));
         }
         boolean shares = link == Link.SAME_MODULE || link == Link.EXTENSION;
-        boolean extendsHome = shares || link != Link.UNNAMED && random.nextBoolean();
+        boolean extendsHome = shares || link != Link.UNNAMED && random.nextInt(3) > 0;
         boolean aboutConstant = shares && subject == Subject.CONSTANT;
         String opening = link == Link.SAME_MODULE ? home
                 : "EXTENDS " + (extendsHome ? "Home" : "Declared");
@@ -105,7 +107,7 @@ final class StructureGenerator {
         units.add(site == Site.HOME || site == Site.PROOF && withProof ? assumption() : "");
         Collections.shuffle(units, new Random(random.nextLong()));
         String inner = "---- MODULE Inner ----\nASSUME Given == N < " + bound + "\n====\nInside == INSTANCE Inner\n";
-        return "EXTENDS Declared\nPair == N = N /\\ TRUE\n" + (site == Site.INNER_MODULE ? inner : "")
+        return DEFINITIONS + (site == Site.INNER_MODULE ? inner : "")
                 + String.join(oneOf(List.of("\n", " ")), units);
     }
 
@@ -128,13 +130,14 @@ final class StructureGenerator {
             default -> "";
         };
         String aside = oneOf(List.of("TRUE", prefix + "Pair!1", prefix + "Pair!2",
-                "ASSUME NEW n \\in Int PROVE (" + spelling.formatted("n", "n + 1") + ") \\/ n = n",
                 "ASSUME NEW n PROVE LET B == INSTANCE Bounds WITH K <- n IN B!Below(0)!2!1 = n"));
+        // Without the lemma, a false goal can only follow from a wrong reading of the true step.
+        String lemma = value >= bound && random.nextInt(8) == 0 ? "" : ", " + prefix + "Claim";
         return String.join("\n", declaration,
                 "THEOREM Goal == " + (temporal ? behaviour(term) + " => x" : term) + " < " + bound,
                 link == Link.IN_A_STEP ? "<1> I == " + instance + value : "",
                 "<1>1. " + aside + " OBVIOUS",
-                "<1> QED BY <1>1, " + prefix + "Claim" + (temporal ? ", PTL" : "") + " DEF Less, Max");
+                "<1> QED BY <1>1" + lemma + (temporal ? ", PTL" : "") + " DEF Less, Max");
     }
 
     private String assumption() {
