@@ -42,7 +42,7 @@ final class AllBehaviours {
         reader = trace.events();
         opinion = trace.spec().opinion();
         order = new LineOrder(trace.header());
-        slow = new SlowGuards(trace.spec().engine().specification().evaluator(), reader.name());
+        slow = new SlowGuards(trace.spec().engine().specification(), reader.name());
     }
 
     /** Goes on until a condition holds of the states, and returns true, or until there is a verdict, and returns false. */

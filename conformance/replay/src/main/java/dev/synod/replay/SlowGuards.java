@@ -1,8 +1,11 @@
 package dev.synod.replay;
 
 import dev.synod.engine.Evaluator;
+import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.resolved.NextRelation.Exists;
+import dev.synod.spec.resolved.Position;
 import dev.synod.tlc.Words;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,13 +19,15 @@ final class SlowGuards {
     private static final int LONGEST_TEXT = 100;
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
+    private final LoadedSpecification specification;
     private final Evaluator evaluator;
     private final String trace;
     private final long start = System.nanoTime();
     private boolean announced;
 
-    SlowGuards(Evaluator evaluator, String trace) {
-        this.evaluator = evaluator;
+    SlowGuards(LoadedSpecification specification, String trace) {
+        this.specification = specification;
+        this.evaluator = specification.evaluator();
         this.trace = trace;
         evaluator.watch().scans().clear();
     }
@@ -35,8 +40,17 @@ final class SlowGuards {
                     String shown = text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) + "..." : text;
                     return Finding.of(FindingKind.SLOW_GUARD, shown + " (" + loop.getKey() + ") has visited "
                             + Words.of(loop.getValue(), "element") + " in " + Words.of(events, "event")
-                            + ". Select elements by an equation such as m.slot = s, or keep them in a function");
+                            + ". " + remedy(loop.getKey()));
                 });
+    }
+
+    /** A quantifier on the way to an action is not searched if the event gives its value. */
+    private String remedy(Position loop) {
+        return specification.plans().stream().flatMap(plan -> plan.disjunct().path().stream())
+                .filter(Exists.class::isInstance).map(Exists.class::cast)
+                .filter(exists -> exists.bound().position().equals(loop)).findFirst()
+                .map(exists -> "Log the argument " + exists.names() + ", or fields that identify it")
+                .orElse("Select elements by an equation such as m.slot = s, or keep them in a function");
     }
 
     /** Prints the warning once if the validation takes long, since its result may never come. */

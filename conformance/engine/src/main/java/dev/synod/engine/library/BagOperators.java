@@ -5,6 +5,7 @@ import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.Comparisons;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.LargeFunction;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.TupleValue;
@@ -29,7 +30,7 @@ final class BagOperators {
             case "BagIn" -> a -> BoolValue.of(Comparisons.member(a.get(0), a.function(1).domain()));
             case "CopiesIn" -> a -> copies(a.function(1), a.get(0));
             case "BagCardinality" -> a -> Arrays.stream(a.function(0).values()).map(IntValue::cast).reduce(ZERO, IntValue::plus);
-            case "\\oplus" -> a -> sum(a.function(0), a.function(1));
+            case "\\oplus" -> BagOperators::sum;
             case "\\ominus" -> a -> difference(a.function(0), a.function(1));
             case "SubBag" -> a -> subBags(a.function(0));
             default -> null;
@@ -41,15 +42,41 @@ final class BagOperators {
         return count == null ? ZERO : IntValue.cast(count);
     }
 
+    private static Value sum(Operator.Arguments a) {
+        FunctionValue left = a.function(0);
+        FunctionValue right = a.function(1);
+        Value sum = isLargeBeside(right, left) ? sum(right, left) : sum(left, right);
+        return a.sharesEntries() ? LargeFunction.ifGrown(Math.max(left.domain().bound(), right.domain().bound()), sum) : sum;
+    }
+
+    /** Returns whether to change a bag entry by entry. It must be a proper one: (-) also drops other entries that are not positive. */
+    private static boolean isLargeBeside(FunctionValue bag, FunctionValue other) {
+        return bag instanceof LargeFunction large && large.isBag() && other.domain().bound() <= bag.domain().bound();
+    }
+
     private static Value sum(FunctionValue left, FunctionValue right) {
         ArraySet more = right.keys();
-        if (more.size() == 1) {
-            return left.put(more.get(0), copies(left, more.get(0)).plus(copies(right, more.get(0))));
+        if (more.size() == 1 || isLargeBeside(left, right)) {
+            FunctionValue sum = left;
+            for (int i = 0; i < more.size(); i++) {
+                sum = sum.put(more.get(i), copies(left, more.get(i)).plus(copies(right, more.get(i))));
+            }
+            return sum;
         }
         return FunctionValue.over(Sets.union(left.keys(), more).explicit(), element -> copies(left, element).plus(copies(right, element)));
     }
 
     private static Value difference(FunctionValue left, FunctionValue right) {
+        if (isLargeBeside(left, right)) {
+            ArraySet common = right.keys().filter(element -> left.get(element) != null);
+            FunctionValue rest = left;
+            for (int i = 0; i < common.size(); i++) {
+                Value element = common.get(i);
+                IntValue count = copies(left, element).minus(copies(right, element));
+                rest = count.compare(ZERO) > 0 ? rest.with(element, count) : rest.remove(element);
+            }
+            return rest;
+        }
         return FunctionValue.over(left.keys().filter(element -> copies(left, element).compare(copies(right, element)) > 0),
                 element -> copies(left, element).minus(copies(right, element)));
     }

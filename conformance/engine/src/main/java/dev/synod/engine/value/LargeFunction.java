@@ -18,6 +18,8 @@ public final class LargeFunction extends FunctionValue {
     private final SetValue domain;
     /** True only if the domain is {@code 1..n}. */
     private final boolean isSequence;
+    /** True only if all values are positive integers. */
+    private final boolean isBag;
     private final HashTrie entries;
     /** The table, once it was asked for. Threads that race to set it write equal ones. */
     private @Nullable FunctionValue table;
@@ -26,9 +28,10 @@ public final class LargeFunction extends FunctionValue {
 
     private record Change(FunctionValue table, Value key) {}
 
-    private LargeFunction(SetValue domain, boolean isSequence, HashTrie entries, @Nullable Change change) {
+    private LargeFunction(SetValue domain, boolean isSequence, boolean isBag, HashTrie entries, @Nullable Change change) {
         this.domain = domain;
         this.isSequence = isSequence;
+        this.isBag = isBag;
         this.entries = entries;
         this.change = change;
     }
@@ -44,7 +47,8 @@ public final class LargeFunction extends FunctionValue {
         for (int i = 0; i < values.length; i++) {
             entries = entries.with(keys.get(i), values[i]);
         }
-        LargeFunction large = new LargeFunction(keys, function instanceof TupleValue, entries, null);
+        boolean isBag = Arrays.stream(values).allMatch(LargeFunction::isCount);
+        LargeFunction large = new LargeFunction(keys, function instanceof TupleValue, isBag, entries, null);
         large.table = function;
         return large;
     }
@@ -68,6 +72,15 @@ public final class LargeFunction extends FunctionValue {
     /** Returns whether the domain is known to be {@code 1..n}. */
     public boolean isSequence() {
         return isSequence;
+    }
+
+    /** Returns whether all values are known to be positive integers. */
+    public boolean isBag() {
+        return isBag;
+    }
+
+    private static boolean isCount(Value value) {
+        return value instanceof IntValue count && count.compare(IntValue.of(0)) > 0;
     }
 
     /** Returns the arguments at which two finite functions differ, including those that only one of them has. */
@@ -96,7 +109,7 @@ public final class LargeFunction extends FunctionValue {
     @Override
     public FunctionValue with(Value argument, Value value) {
         FunctionValue known = table;
-        return new LargeFunction(domain, isSequence, entries.with(argument, value.settled()),
+        return new LargeFunction(domain, isSequence, isBag && isCount(value), entries.with(argument, value.settled()),
                 known == null ? null : new Change(known, argument));
     }
 
@@ -107,8 +120,8 @@ public final class LargeFunction extends FunctionValue {
         }
         boolean appends = isSequence && argument.equals(IntValue.of((long) domain.bound() + 1));
         FunctionValue known = table;
-        return new LargeFunction(sharedDomain().with(argument), appends, entries.with(argument, value.settled()),
-                known == null ? null : new Change(known, argument));
+        return new LargeFunction(sharedDomain().with(argument), appends, isBag && isCount(value),
+                entries.with(argument, value.settled()), known == null ? null : new Change(known, argument));
     }
 
     @Override
@@ -117,7 +130,7 @@ public final class LargeFunction extends FunctionValue {
             return this;
         }
         LargeSet fewer = sharedDomain().without(argument);
-        LargeFunction rest = new LargeFunction(fewer, false, entries.with(argument, null), null);
+        LargeFunction rest = new LargeFunction(fewer, false, isBag, entries.with(argument, null), null);
         return fewer.size() < LargeSet.LEAST / 2 ? rest.table() : rest;
     }
 
