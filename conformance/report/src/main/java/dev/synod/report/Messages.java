@@ -1,5 +1,6 @@
 package dev.synod.report;
 
+import dev.synod.tlc.result.TlaValue;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
@@ -10,16 +11,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Which event sent what another one received, found without knowing the algorithm, in two ways. A vector clock tells from
  * which event news of another node comes. And a value with parts that one event puts into the specification's state and
  * that is an argument of a later event is a message; the variable that held it is the network. The clock tells the very
  * sending where a message was sent more than once, the state also what was never received, and what is old news.
+ * Equal messages are told apart by their channels. If they may still be of several senders, none is named.
  */
 final class Messages {
     /** An event that received nothing, or nothing of which the sender is known. */
     static final int NONE = -1;
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}_]+");
 
     /** How a message came. */
     enum Arrival {
@@ -31,17 +37,31 @@ final class Messages {
         REPEATED
     }
 
-    /** A value with parts that an event put into the state. */
+    /** A set, bag or queue in the state: a variable and the keys that lead to it. */
+    record Channel(List<String> path, boolean isQueue) {
+        String variable() {
+            return path.get(0);
+        }
+    }
+
+    private record Held(Channel channel, String value) {}
+
+    /** One sending as a node got it; the message is null if only a clock tells of it. */
+    private record Receipt(int source, Sent message, String node) {}
+
+    /** A value with parts that an event put into the state; the row is {@link #NONE} for the initial state. */
     private static final class Sent {
         private final int row;
-        private final String variable;
+        private final Channel channel;
+        /** Whether it may have left its channel in place of an equal message of another sender. */
+        private boolean confused;
         private boolean received;
         /** Whether an event that leaves out its arguments may have received it. */
         private boolean perhaps;
 
-        Sent(int row, String variable) {
+        Sent(int row, Channel channel) {
             this.row = row;
-            this.variable = variable;
+            this.channel = channel;
         }
     }
 
@@ -54,14 +74,16 @@ final class Messages {
     private final Map<String, Map<Long, Integer>> byCount = new HashMap<>();
     private final Map<String, List<Sent>> sent = new HashMap<>();
     private final Set<String> networks = new HashSet<>();
-    /** What each receiver has received of each sender: the sending rows, and the latest of them. */
-    private final Map<List<String>, Set<Integer>> received = new HashMap<>();
+    /** What left its channel without being received. */
+    private final List<Sent> lost = new ArrayList<>();
+    private final Set<Receipt> received = new HashSet<>();
+    /** The latest row of each sender that each receiver has heard of. */
     private final Map<List<String>, Integer> latest = new HashMap<>();
     private final List<Integer> sources = new ArrayList<>();
     private final List<Arrival> arrivals = new ArrayList<>();
 
-    /** What the state gained with the event that is being looked at, by variable and canonical text. */
-    private final Map<List<String>, Integer> gains = new LinkedHashMap<>();
+    /** What the state gained with the event that is being looked at, by channel and canonical text. */
+    private final Map<Held, Integer> gains = new LinkedHashMap<>();
 
     private List<Map<String, Value>> possible = List.of();
     /** Whether an event may have received any message. */
@@ -72,16 +94,29 @@ final class Messages {
         this.nullConstant = nullConstant;
     }
 
-    /** Counts the values that a variable gains with the next event; the number is negative if it loses some. */
-    void gained(String variable, String text, int more) {
+    /** Counts the values that a channel gains with the next event; the number is negative if it loses some. */
+    void gained(Channel channel, String text, int more) {
         if (Canonical.isStructured(text)) {
-            gains.merge(List.of(variable, Canonical.of(text)), more, Integer::sum);
+            gains.merge(new Held(channel, Canonical.of(text)), more, Integer::sum);
+        }
+        // The state of the module CausalNetwork is one record, with a queue of envelopes for each edge.
+        if (channel.path().size() == 1 && text.contains("past |->") && TlaValue.parse(text) instanceof TlaValue.Rec network
+                && network.fields().get("sent") instanceof TlaValue.Function edges) {
+            edges.entries().forEach((edge, queue) -> unwrap(new Channel(List.of(channel.variable(), edge.toString()), true), queue, more));
+        }
+    }
+
+    private void unwrap(Channel channel, TlaValue queue, int more) {
+        for (TlaValue each : queue instanceof TlaValue.Tuple envelopes ? envelopes.elements() : List.<TlaValue>of()) {
+            if (each instanceof TlaValue.Rec envelope && envelope.fields().containsKey("msg")) {
+                gained(channel, envelope.fields().get("msg").toString(), more);
+            }
         }
     }
 
     /** Notes what the state holds before the first event: no event has sent it. */
     void begin() {
-        gains.clear();
+        settle(NONE);
     }
 
     /** Notes the arguments that the next event may have, if it leaves some out; null if they are not known. */
@@ -97,9 +132,9 @@ final class Messages {
         int source = NONE;
         Sent message;
         int byClock = event.clock() == null ? NONE : newsFrom(event);
-        message = event.args() == null ? null : among(event.args(), byClock);
+        message = event.args() == null ? null : among(event.args(), event.node(), byClock);
         if (message == null) {
-            List<Sent> candidates = possible.stream().map(arguments -> among(arguments, byClock)).distinct().toList();
+            List<Sent> candidates = possible.stream().map(arguments -> among(arguments, event.node(), byClock)).distinct().toList();
             message = candidates.size() == 1 ? candidates.get(0) : null;
             candidates.stream().filter(Objects::nonNull).forEach(candidate -> candidate.perhaps = true);
         }
@@ -107,7 +142,7 @@ final class Messages {
         if (message != null) {
             message.received = true;
             if (!rows.get(message.row).node().equals(event.node())) {
-                networks.add(message.variable);
+                networks.add(message.channel.variable());
             }
         }
         if (byClock != NONE) {
@@ -122,35 +157,48 @@ final class Messages {
                     .put(event.clock().getOrDefault(event.node(), 0L), row);
         }
         sources.add(source);
-        arrivals.add(source == NONE ? Arrival.PLAIN : arrival(source, event.node()));
+        arrivals.add(source == NONE ? Arrival.PLAIN : arrival(source, message, event.node()));
+        settle(row);
+    }
+
+    /** Puts what a row has sent into its channels, and takes out what is no longer under way. */
+    private void settle(int row) {
         gains.forEach((what, more) -> {
-            List<Sent> all = sent.computeIfAbsent(what.get(1), w -> new ArrayList<>());
+            List<Sent> all = sent.computeIfAbsent(what.value(), w -> new ArrayList<>());
             for (int i = 0; i < more; i++) {
-                all.add(new Sent(row, what.get(0)));
+                all.add(new Sent(row, what.channel()));
             }
-            // What is no longer under way is not received again.
             for (int i = more; i < 0; i++) {
-                all.stream().filter(s -> s.received && s.variable.equals(what.get(0))).findFirst().ifPresent(all::remove);
+                List<Sent> copies = only(all, s -> s.channel.equals(what.channel()));
+                if (!copies.isEmpty()) {
+                    Sent gone = preferring(copies, s -> s.received).get(0);
+                    all.remove(gone);
+                    if (!gone.received) {
+                        lost.add(gone);
+                        boolean isOpen = !what.channel().isQueue() && hasSeveralSenders(copies);
+                        copies.forEach(copy -> copy.confused |= isOpen);
+                    }
+                }
             }
         });
         gains.clear();
     }
 
     /** Returns the message among some arguments; null if there is none. */
-    private Sent among(Map<String, Value> arguments, int byClock) {
+    private Sent among(Map<String, Value> arguments, String node, int byClock) {
         Sent message = null;
         for (Value argument : arguments.values()) {
             if (argument instanceof Value.Rec || argument instanceof Value.Tup || argument instanceof Value.Fun) {
-                Sent found = find(Canonical.of(argument, nullConstant), byClock);
+                Sent found = find(Canonical.of(argument, nullConstant), arguments, node, byClock);
                 message = found == null ? message : found;
             }
         }
         return message;
     }
 
-    private Arrival arrival(int source, String node) {
+    private Arrival arrival(int source, Sent message, String node) {
         List<String> way = List.of(rows.get(source).node(), node);
-        boolean again = !received.computeIfAbsent(way, w -> new HashSet<>()).add(source);
+        boolean again = !received.add(new Receipt(source, message, node));
         int before = latest.getOrDefault(way, NONE);
         latest.merge(way, source, Math::max);
         return again ? Arrival.REPEATED : source < before ? Arrival.OVERTAKEN : Arrival.PLAIN;
@@ -180,22 +228,60 @@ final class Messages {
         return NONE;
     }
 
-    /** Returns the sending of a value: the one in that row, or by that row's node, or the first that was not received. */
-    private Sent find(String canonical, int row) {
-        List<Sent> all = sent.get(canonical);
-        if (all == null) {
+    /** Returns the sending of a value that a node receives; null if there is none, or if its sender is uncertain. */
+    private Sent find(String value, Map<String, Value> arguments, String node, int byClock) {
+        List<Sent> held = only(sent.getOrDefault(value, List.of()), s -> !isOwnState(s, node)
+                && (byClock == NONE || s.row <= byClock && sender(s).equals(rows.get(byClock).node())));
+        List<Sent> all = preferring(held, s -> networks.contains(s.channel.variable()));
+        List<Sent> taken = only(all, s -> gains.getOrDefault(new Held(s.channel, value), 0) < 0);
+        List<Sent> candidates = taken.isEmpty() ? addressed(all, arguments, node) : taken;
+        if (candidates.isEmpty()) {
+            all.forEach(s -> s.perhaps = true);
             return null;
         }
-        Sent best = null;
-        for (Sent s : all) {
-            if (row != NONE && (s.row > row || !rows.get(s.row).node().equals(rows.get(row).node()))) {
-                continue;
-            }
-            if (best == null || best.received && !s.received || s.row == row) {
-                best = s;
-            }
+        Sent first = preferring(preferring(candidates, s -> s.row == byClock), s -> !s.received).get(0);
+        boolean isHead = first.channel.isQueue() && !taken.isEmpty() && taken.stream().allMatch(s -> s.channel.equals(first.channel));
+        if (byClock == NONE && !isHead && (first.confused || hasSeveralSenders(candidates))) {
+            candidates.forEach(s -> s.perhaps = true);
+            return null;
         }
-        return best;
+        return first.row == NONE ? null : first;
+    }
+
+    /**
+     * Returns the copies that an event may mean which removes none, being rejected or on a network that keeps its messages. They
+     * are in the variable that held the value first, since receivers may store it, and under keys that the event mentions.
+     */
+    private List<Sent> addressed(List<Sent> copies, Map<String, Value> arguments, String node) {
+        return only(copies, s -> s.channel.variable().equals(copies.get(0).channel.variable())
+                && s.channel.path().stream().skip(1).allMatch(key -> words(node + " " + arguments.values()).containsAll(words(key))));
+    }
+
+    /** Returns whether a node has only stored a value under its own name, and so has not sent it. */
+    private boolean isOwnState(Sent value, String reader) {
+        List<String> path = value.channel.path();
+        return sender(value).equals(reader) && path.size() > 1 && words(path.get(1)).equals(words(reader))
+                && !networks.contains(value.channel.variable());
+    }
+
+    private static List<String> words(String text) {
+        return BETWEEN_WORDS.splitAsStream(text).filter(word -> !word.isEmpty()).toList();
+    }
+
+    private String sender(Sent message) {
+        return message.row == NONE ? "" : rows.get(message.row).node();
+    }
+
+    private boolean hasSeveralSenders(List<Sent> copies) {
+        return copies.stream().map(this::sender).distinct().count() > 1;
+    }
+
+    private static List<Sent> only(List<Sent> copies, Predicate<Sent> wanted) {
+        return copies.stream().filter(wanted).toList();
+    }
+
+    private static List<Sent> preferring(List<Sent> copies, Predicate<Sent> wanted) {
+        return copies.stream().anyMatch(wanted) ? only(copies, wanted) : copies;
     }
 
     /** Returns for each event the row of the event that sent what it received, or {@link #NONE}. */
@@ -211,8 +297,9 @@ final class Messages {
     /** Returns the rows of the events that sent what no later event received, in order. */
     List<Integer> neverReceived() {
         Set<Integer> heard = new HashSet<>(sources);
-        return sent.values().stream().flatMap(List::stream)
-                .filter(s -> !unsure && !s.received && !s.perhaps && networks.contains(s.variable))
+        return Stream.concat(lost.stream(), sent.values().stream().flatMap(List::stream))
+                .filter(s -> s.row != NONE && !s.confused)
+                .filter(s -> !unsure && !s.received && !s.perhaps && networks.contains(s.channel.variable()))
                 .map(s -> s.row).distinct().sorted()
                 // Sent to several, and one of them received it.
                 .filter(row -> !heard.contains(row))

@@ -8,6 +8,8 @@ import dev.synod.replay.Replayer;
 import dev.synod.replay.StateChanges;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.validated.ValidatedTrace;
+import dev.synod.report.Messages.Channel;
+import dev.synod.spec.library.RuleModules;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
@@ -279,13 +281,13 @@ final class TraceRecord extends ForwardingTrace {
         @Override
         public void added(List<String> path, String element) {
             row.add(ADDED).add(cell(path)).add(text(element));
-            messages.gained(path.get(0), element, 1);
+            gained(new Channel(path, false), element, 1);
         }
 
         @Override
         public void removed(List<String> path, String element) {
             row.add(REMOVED).add(cell(path)).add(text(element));
-            messages.gained(path.get(0), element, -1);
+            gained(new Channel(path, false), element, -1);
         }
 
         @Override
@@ -301,15 +303,26 @@ final class TraceRecord extends ForwardingTrace {
 
         /** Notes that a value may have left a variable or come to it: a message, or in a bag the number of copies of one. */
         private void moved(List<String> path, String before, String after) {
+            List<String> around = path.subList(0, path.size() - 1);
+            // A message stays in its queue when it moves up.
+            boolean isQueued = count(path.get(path.size() - 1)) > 0;
+            Channel channel = new Channel(isQueued ? around : path, isQueued);
             if (before != null) {
-                messages.gained(path.get(0), before, -1);
+                gained(channel, before, -1);
             }
             if (after != null) {
-                messages.gained(path.get(0), after, 1);
+                gained(channel, after, 1);
             }
             int counted = count(after) - count(before);
             if (path.size() > 1 && counted != 0) {
-                messages.gained(path.get(0), path.get(path.size() - 1), counted);
+                gained(new Channel(around, false), path.get(path.size() - 1), counted);
+            }
+        }
+
+        private void gained(Channel channel, String text, int more) {
+            // The bundled rules have no network: their variables hold commands, which would look like messages.
+            if (!RuleModules.SPECS.contains(header().spec())) {
+                messages.gained(channel, text, more);
             }
         }
 

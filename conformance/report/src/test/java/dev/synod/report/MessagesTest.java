@@ -4,6 +4,7 @@ import static dev.synod.report.Messages.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.report.Messages.Arrival;
+import dev.synod.report.Messages.Channel;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
 import java.util.LinkedHashMap;
@@ -12,6 +13,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MessagesTest {
+    private static final Channel MSGS = new Channel(List.of("msgs"), false);
+
     private final Messages messages = new Messages("NIL");
     private long n;
 
@@ -33,7 +36,7 @@ class MessagesTest {
     }
 
     private void send(String node, Map<String, Long> clock, String type) {
-        messages.gained("msgs", text(type), 1);
+        messages.gained(MSGS, text(type), 1);
         event(node, clock, null);
     }
 
@@ -83,7 +86,7 @@ class MessagesTest {
 
     @Test
     void takesTheInitialStateForNobodysMessages() {
-        messages.gained("msgs", text("x"), 1);
+        messages.gained(MSGS, text("x"), 1);
         messages.begin();
         event("q", null, "x");
         assertThat(messages.sources()).containsExactly(NONE);
@@ -92,11 +95,59 @@ class MessagesTest {
     @Test
     void takesAMessageThatIsNoLongerUnderWayForReceivedOnce() {
         send("p", null, "x");
-        messages.gained("msgs", text("x"), -1);
+        messages.gained(MSGS, text("x"), -1);
         event("q", null, "x");
         send("p", null, "x");
-        messages.gained("msgs", text("x"), -1);
+        messages.gained(MSGS, text("x"), -1);
         event("q", null, "x");
         assertThat(messages.sources()).containsExactly(NONE, 0, NONE, 2);
+    }
+
+    private void move(String node, Channel channel, int more) {
+        messages.gained(channel, text("x"), more);
+        event(node, null, more < 0 ? "x" : null);
+    }
+
+    @Test
+    void tellsEqualMessagesApartByTheirChannels() {
+        Channel fromP = new Channel(List.of("chan", "p", "r"), true);
+        Channel fromQ = new Channel(List.of("chan", "q", "r"), true);
+        move("p", fromP, 1);
+        move("q", fromQ, 1);
+        move("r", fromQ, -1);
+        assertThat(messages.sources()).containsExactly(NONE, NONE, 1);
+        assertThat(messages.neverReceived()).containsExactly(0);
+    }
+
+    @Test
+    void aQueueKeepsTheOrderOfItsSendersAndABagDoesNot() {
+        for (Channel inbox : List.of(new Channel(List.of("inbox", "r"), true), MSGS)) {
+            move("p", inbox, 1);
+            move("q", inbox, 1);
+            move("r", inbox, -1);
+            move("r", inbox, -1);
+        }
+        assertThat(messages.sources()).containsExactly(NONE, NONE, 0, 1, NONE, NONE, NONE, NONE);
+        assertThat(messages.neverReceived()).isEmpty();
+    }
+
+    @Test
+    void aLostCopyIsNotTheOneThatArrives() {
+        send("p", null, "x");
+        messages.gained(MSGS, text("x"), -1);
+        event("p", null, null);
+        send("p", null, "x");
+        move("q", MSGS, -1);
+        assertThat(messages.sources()).containsExactly(NONE, NONE, NONE, 2);
+        assertThat(messages.neverReceived()).containsExactly(0);
+    }
+
+    @Test
+    void twoMessagesOfOneEventAreNoDuplicates() {
+        messages.gained(MSGS, text("y"), 1);
+        send("p", null, "x");
+        event("q", null, "x");
+        event("q", null, "y");
+        assertThat(messages.arrivals()).containsOnly(Arrival.PLAIN);
     }
 }
