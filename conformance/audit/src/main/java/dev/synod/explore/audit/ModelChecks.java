@@ -153,7 +153,7 @@ final class ModelChecks {
                 .mapToLong(Outcome::processorMillis).sum());
     }
 
-    private static CheckedModel explained(CheckedModel failure, CheckSettings settings) throws InterruptedException {
+    static CheckedModel explained(CheckedModel failure, CheckSettings settings) throws InterruptedException {
         try {
             return new Explanations(settings, ModelChecker.TLC, TlcOptions.NONE).of(failure);
         } catch (IOException e) {

@@ -258,7 +258,7 @@ final class NeighbourSearch {
         StringBuilder again = new StringBuilder("synod check " + Words.shell(Words.path(model.module())))
                 .append(" --cfg ").append(Words.shell(Words.path(file)));
         settings.library().forEach(entry -> again.append(" --library ").append(Words.shell(entry)));
-        findings.explain(ModelStory.lines(checked, again.toString()));
+        findings.explain(ModelStory.lines(ModelChecks.explained(checked, settings), again.toString()));
         findings.explain("  note      a property that is meant only for some instances belongs under \"conditional\""
                 + " in the entry \"main\" of siblings.json");
     }

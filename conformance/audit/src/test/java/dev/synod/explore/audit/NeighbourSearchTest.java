@@ -83,7 +83,7 @@ class NeighbourSearchTest {
         Findings findings = search(MODULE, configuration + " INVARIANT Safe");
 
         assertThat(verdict(findings)).isEqualTo("FAILED: violates Safe: MCDial " + change);
-        assertThat(String.join("\n", findings.explanations())).contains("Safe is false in state", "--cfg");
+        assertThat(String.join("\n", findings.explanations())).contains("Safe is false in state", "  cause  ", "--cfg");
         assertThat(folder.resolve("failures/MCDialNeighbour.cfg")).isNotEmptyFile();
     }
 
