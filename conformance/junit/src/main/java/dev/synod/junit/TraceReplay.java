@@ -254,6 +254,10 @@ public final class TraceReplay implements AutoCloseable {
         String command = "synod replay " + (merge ? "--merge " : "")
                 + traces.stream().map(Words::shell).collect(Collectors.joining(" ")) + options(result);
         List<String> lines = new ArrayList<>(examination.lines(run, command, formats));
+        if (!run.rule().isEmpty()) {
+            // Summaries of builds and IDEs show only this line.
+            lines.set(0, lines.get(0) + ". " + run.rule());
+        }
         if (traces.stream().anyMatch(Files::notExists)) {
             lines.add("  fix       let the program write its log to the file that recorder.file() returns");
         }

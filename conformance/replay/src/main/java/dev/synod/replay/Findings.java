@@ -70,7 +70,7 @@ record Findings(@Nullable Verdict against, long events, List<KnownDivergences.Me
         warnings.addAll(order.findings(verdict));
         return spec.judged(ValidatedTrace.of(new ReplayResult(reader.name(), trace.header(), verdict, reader.complete(), events,
                 session.coverage(), List.of(), duration, session.places(), spec.engine().steps()), warnings)
-                .with(ReplaySession.cause(session, verdict))
+                .with(ReplaySession.causes(session, verdict))
                 .leaving(session.unlogged().withGap(reader.gap()), reader.skipped()));
     }
 

@@ -1,5 +1,6 @@
 package dev.synod.replay;
 
+import dev.synod.replay.engine.explanation.Cause;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.StepCounts;
 import dev.synod.replay.result.Verdict;
@@ -90,6 +91,9 @@ final class MergedReplay {
     private ValidatedTrace decided;
     /** Whether a limit on states or steps was reached. */
     private boolean crowded;
+    /** Whether a search of all orders had too many states. One that starts earlier has these too, unless orders are left out. */
+    private boolean tooWide;
+    private final StuckOrder stuck = new StuckOrder();
     private Failure furthest;
     private long level;
     /** The most events that an order explained. */
@@ -257,7 +261,10 @@ final class MergedReplay {
             if (crowded && isDecidedDepthFirst(true) || decided != null) {
                 return decided;
             }
-            if (refuted) {
+            if (!refuted && stuck.isHopeless(maxSteps) && lost != null) {
+                return isDecidedDepthFirst(true) ? decided : failed(name, merge, origin, start);
+            }
+            if (refuted || tooWide) {
                 return lost != null && crowded && isDecidedDepthFirst(false) ? decided : failed(name, merge, origin, start);
             }
             furthest = null;
@@ -392,7 +399,7 @@ final class MergedReplay {
             Reached from = places.get(Math.max(0, places.size() - back));
             lost = null;
             Reached found = search(merge, new Reached(from.cut().clone(), from.session().fork()), failed + STRIDE);
-            if (found != null || steps >= allowed) {
+            if (found != null || steps >= allowed || tooWide || lost != null && stuck.isHopeless(maxSteps)) {
                 return found;
             }
             if (back >= places.size()) {
@@ -438,11 +445,16 @@ final class MergedReplay {
                 }
                 crowded |= candidates > limits.candidates() || steps >= allowed;
                 if (candidates > limits.candidates()) {
+                    tooWide = !reduced;
                     lost = "more than " + limits.candidates() + " states explain the orders of " + (level + 1) + " events "
                             + ReplayLimits.limit("candidates", limits.candidates());
                     return null;
                 } else if (steps >= allowed) {
                     lost = "not all orders were tried: that takes more than " + maxSteps + " steps "
+                            + ReplayLimits.limit("merge-steps", maxSteps);
+                    return null;
+                } else if (until < Long.MAX_VALUE && stuck.isHopeless(maxSteps)) {
+                    lost = "not all orders were tried, since a line contradicts its own log "
                             + ReplayLimits.limit("merge-steps", maxSteps);
                     return null;
                 }
@@ -505,7 +517,7 @@ final class MergedReplay {
         TraceFormatException unfit = null;
         Verdict verdict = null;
         try {
-            verdict = session.advance(event, line);
+            verdict = ReplaySession.reading(merge.name(log), session).advance(event, line);
         } catch (TraceFormatException e) {
             unfit = e;
             unreadable.merge(log, Map.entry(position, e), (one, other) -> one.getKey() >= other.getKey() ? one : other);
@@ -513,6 +525,7 @@ final class MergedReplay {
         if (verdict == null && unfit == null) {
             explained[log] = Math.max(explained[log], position + 1);
             most = Math.max(most, at.events() + 1);
+            stuck.explained(event.n());
             return true;
         }
         Stop stop = stops[log];
@@ -523,6 +536,9 @@ final class MergedReplay {
             crowded |= session.hasTooManyStates();
             lost = lost == null ? "in one of the orders " + unknown.reason() : lost;
             return false;
+        }
+        if (unfit == null) {
+            stuck.refused(log, new Cause.Origin(event, merge.name(log), line), at.session());
         }
         Failure failure = new Failure(at.events(), at.session(), event, merge.name(log), line, unfit, session.mayComeFirst(), null);
         if (failure.tellsMoreThan(furthest)) {
@@ -551,7 +567,7 @@ final class MergedReplay {
     private ValidatedTrace failed(String name, CausalMerge merge, SpecChecker.Session origin, long start) {
         if (lost != null) {
             return result(name, merge, new Verdict.Unknown("no order that the clocks allow was found to be a behaviour, but "
-                    + lost + ". " + stopped(merge), List.of()), origin, most, start);
+                    + lost + ". " + stopped(merge), List.of()), origin, most, start).with(stuck.suspect().orElse(null));
         }
         // An event that could not be read has refuted no order, unless another order shows that it is well-formed.
         TraceFormatException unfit = unreadable.entrySet().stream().filter(e -> e.getValue().getKey() >= explained[e.getKey()])
@@ -610,7 +626,7 @@ final class MergedReplay {
         ReplayResult result = new ReplayResult(name, header, verdict, complete, events, session.coverage(), List.of(),
                 Duration.ofNanos(System.nanoTime() - start), session.places(), counts.get());
         boolean isOneFile = IntStream.range(0, merge.size()).mapToObj(merge::name).anyMatch(name::equals);
-        return new ValidatedTrace(result, isOneFile ? name : "", warnings, null, ReplaySession.cause(session, verdict))
+        return new ValidatedTrace(result, isOneFile ? name : "", warnings, null, ReplaySession.causes(session, verdict))
                 .leaving(session.unlogged().withGap(merge.gap()), merge.skipped());
     }
 }

@@ -1,6 +1,7 @@
 package dev.synod.replay;
 
 import dev.synod.engine.State;
+import dev.synod.engine.model.Diagnosis;
 import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
@@ -26,10 +27,12 @@ import dev.synod.replay.engine.search.TraceSearch;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.values.Encoding;
 import dev.synod.replay.result.Coverage;
+import dev.synod.replay.result.Divergence;
 import dev.synod.replay.result.Unlogged;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.result.Violation;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
@@ -39,6 +42,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Gives the verdict on one trace: {@link TraceSearch} finds the states that explain its events, and {@link Explainer} says why there
@@ -62,6 +66,11 @@ final class ReplaySession implements SpecChecker.Session {
     /** The event taken last, if it is optional and its line has no other action; otherwise null. */
     private OptionalStep optional;
     private long lastLine;
+    /** The log of the next event, as in {@link Cause.Origin}. */
+    private String log = "";
+    /** The changes before and after each event that first violates a property, which is judged only at the end. */
+    private List<RecentChanges> atViolations = List.of();
+    private Map<String, Cause> causesByProperty = Map.of();
 
     /** @param trace what errors call it */
     ReplaySession(Assignment assignment, String trace, TraceHeader header) {
@@ -80,12 +89,27 @@ final class ReplaySession implements SpecChecker.Session {
 
     @Override
     public SpecChecker.Session fork() {
-        return new ReplaySession(assignment, trace, header, search.fork(), changes.copy());
+        return continued(search.fork());
+    }
+
+    private ReplaySession continued(TraceSearch other) {
+        ReplaySession copy = new ReplaySession(assignment, trace, header, other, changes.copy());
+        copy.log = log;
+        copy.atViolations = atViolations;
+        return copy;
+    }
+
+    /** Tells a session from which log its next events come, and returns it. */
+    static SpecChecker.Session reading(String log, SpecChecker.Session session) {
+        if (session instanceof ReplaySession replay) {
+            replay.log = log;
+        }
+        return session;
     }
 
     @Override
     public SpecChecker.Session part(String argument, dev.synod.trace.Value value) {
-        return new ReplaySession(assignment, trace, header, search.part(argument, specification.values().decode(value)), changes.copy());
+        return continued(search.part(argument, specification.values().decode(value)));
     }
 
     @Override
@@ -133,7 +157,7 @@ final class ReplaySession implements SpecChecker.Session {
                 return undecided.verdict();
             }
             if (outcome instanceof TraceSearch.Explained) {
-                changes.add(event, only(before), only(search.states()));
+                noteChanges(event, line);
             }
             if (assignment.independence() != null && EventReader.isDetailed(event)) {
                 assignment.independence().revoke();
@@ -165,22 +189,39 @@ final class ReplaySession implements SpecChecker.Session {
         return states.plain() && states.states().size() == 1 && search.hasAllStates() ? states.states().get(0) : null;
     }
 
-    /** Returns what lies behind the false guard, if a session has just rejected an event for one. */
-    static Cause cause(SpecChecker.Session session, Verdict verdict) {
-        if (!(verdict instanceof Verdict.Diverged diverged) || diverged.divergence() == null) {
-            return Cause.NONE;
+    private void noteChanges(TraceEvent event, long line) {
+        State after = only(search.states());
+        boolean violates = after != null && header.hidden().isEmpty() && search.isFirstViolation(event, after);
+        RecentChanges earlier = violates ? changes.copy() : null;
+        changes.add(new Cause.Origin(event, log, line), only(before), after);
+        if (violates) {
+            atViolations = Stream.concat(atViolations.stream(), Stream.of(earlier, changes.copy())).toList();
         }
-        SpecChecker.Session part = session instanceof SeparateSession parts ? parts.sessionOf(diverged.divergence().event()) : session;
+    }
+
+    /** Returns what lies behind the verdict that a session has just given, as {@link ValidatedTrace#causes} has it. */
+    static Map<String, Cause> causes(SpecChecker.Session session, Verdict verdict) {
+        if (verdict instanceof Verdict.Diverged diverged && diverged.divergence() != null) {
+            return Map.of(ValidatedTrace.DIVERGENCE, cause(session, diverged.divergence()));
+        }
+        return session instanceof ReplaySession replay ? replay.causesByProperty : Map.of();
+    }
+
+    /** Returns what lies behind the false conjunct for which a session has just rejected an event. */
+    static Cause cause(SpecChecker.Session session, Divergence divergence) {
+        SpecChecker.Session part = session instanceof SeparateSession parts ? parts.sessionOf(divergence.event()) : session;
         if (!(part instanceof ReplaySession replay) || replay.closest == null) {
             return Cause.NONE;
-        } else if (replay.closest.guard() == null) {
-            LoadedSpecification loaded = replay.specification;
-            return new Cause(LoggingAdvice.onMembership(loaded.engine().spec(), replay.closest.plan(),
-                    exists -> loaded.location(exists.bound().position()).equals(diverged.divergence().closest().location())), List.of());
+        }
+        LoadedSpecification loaded = replay.specification;
+        String advice = LoggingAdvice.onMembership(loaded.engine().spec(), replay.closest.plan(),
+                exists -> loaded.location(exists.bound().position()).equals(divergence.closest().location()));
+        if (replay.closest.guard() == null || !advice.isEmpty()) {
+            return new Cause(advice, List.of());
         }
         // Hidden steps, and the steps of an unfinished line, lead to other states than the one before the event.
-        boolean isPlain = replay.header.hidden().isEmpty() && replay.optional == null && diverged.divergence().candidates() == 1;
-        return GuardCauses.of(replay.specification.evaluator(), replay.closest.guard(),
+        boolean isPlain = replay.header.hidden().isEmpty() && replay.optional == null && divergence.candidates() == 1;
+        return GuardCauses.of(loaded.evaluator(), replay.closest.guard(),
                 isPlain ? replay.only(replay.search.states()) : null, replay.changes);
     }
 
@@ -277,11 +318,13 @@ final class ReplaySession implements SpecChecker.Session {
     @Override
     public Verdict finish() {
         search.finish();
+        causesByProperty = new LinkedHashMap<>();
         List<Violation> violations = new ArrayList<>();
         List<String> undecided = new ArrayList<>();
         for (PropertyTracker.Judged judged : search.judged()) {
             if (judged.violated()) {
-                violations.add(explainer().violation(judged.property(), judged.witness(), candidates()));
+                violations.add(explainer().violation(judged.property(), judged.witness(), candidates(),
+                        (conjunct, state) -> noteCause(judged.property().name(), conjunct, state)));
             } else {
                 undecided.add(judged.open());
             }
@@ -293,6 +336,11 @@ final class ReplaySession implements SpecChecker.Session {
             return new Verdict.Violated(violations, undecided);
         }
         return undecided.isEmpty() ? null : new Verdict.Unknown(String.join("; ", undecided), search.toBlame());
+    }
+
+    private void noteCause(String property, Diagnosis.Guard conjunct, State state) {
+        atViolations.stream().filter(then -> then.endsIn(state)).findFirst()
+                .ifPresent(then -> causesByProperty.put(property, GuardCauses.of(specification.evaluator(), conjunct, state, then)));
     }
 
     private Explainer explainer() {

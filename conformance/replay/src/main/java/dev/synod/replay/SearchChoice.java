@@ -3,6 +3,7 @@ package dev.synod.replay;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.trace.TraceEvent;
+import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.TraceSource;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,9 @@ final class SearchChoice {
         String name = trace.events().name();
         List<TraceEvent> coming = trace.coming();
         SpecEngine engine = trace.spec().engine();
-        SpecChecker.Session session = Partition.of(engine.open(name, trace.header()), engine, settings, name, trace.header(), coming);
+        String log = LogFiles.mapping(trace.events()) == null ? "" : name;
+        SpecChecker.Session whole = ReplaySession.reading(log, engine.open(name, trace.header()));
+        SpecChecker.Session session = Partition.of(whole, engine, settings, name, trace.header(), coming);
         Optional<ValidatedTrace> history = !verdictOnly ? Optional.empty() : HistoryReplay.of(trace, settings, () -> {
             listener.explained(0, session);
             watchdog.start();

@@ -23,7 +23,7 @@ final class PageWriter {
     private static final ObjectMapper JSON = new ObjectMapper();
     /** In this order: each uses only what stands before it, until the last one starts. */
     private static final List<String> SCRIPTS = List.of("base.js", "data.js", "tla.js", "state.js", "graph.js", "topology.js",
-            "ledger.js", "reads.js", "story.js", "labels.js", "diagram.js", "player.js", "export.js", "module.js", "java.js",
+            "ledger.js", "story.js", "labels.js", "diagram.js", "player.js", "export.js", "module.js", "java.js",
             "timeline.js", "trace.js", "model.js", "messages.js", "overview.js", "coverage.js", "exploration.js", "valence.js",
             "proof.js", "learn.js", "calls.js", "claims.js", "theme.js", "main.js");
     /** The stepping page has the report's views, and these in place of the last script. */

@@ -16,6 +16,8 @@ import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.replay.validated.TraceJson;
 import dev.synod.replay.validated.TraceText;
+import dev.synod.replay.validated.ValidatedTrace.Rejection;
+import dev.synod.replay.validated.ValidatedTrace.Suspect;
 import dev.synod.runtime.Algorithms;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
@@ -141,11 +143,16 @@ final class TraceSection implements AutoCloseable {
         node.put("path", Modules.shown(file));
         node.put("given", algorithm == null);
         node.put("explored", explored);
+        // The numbers of its events are then not those of the rows.
+        node.put("reordered", recorded.validated().detail() instanceof Rejection || recorded.validated().detail() instanceof Suspect);
         TraceHeader header = result.header();
         node.put("algorithm", algorithm == null && header != null ? header.spec().replaceFirst("/.*", "") : algorithm);
         if (header != null) {
             node.put("spec", header.spec());
             header(node.putObject("header"), header);
+            if (header.source().get("failure") instanceof Value.Str failure) {
+                node.put("reported", failure.value());
+            }
             try {
                 node.put("module", page.modules().add(algorithm == null && options.module() != null ? options.module()
                         : folders(file).moduleFor(header), library));

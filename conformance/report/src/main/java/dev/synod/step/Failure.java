@@ -2,9 +2,9 @@ package dev.synod.step;
 
 import org.jspecify.annotations.NullMarked;
 
-/** Something that is wrong with an opened trace, and the node that shows it. */
+/** Something that is wrong with an opened trace, and the node that shows it. The property is empty unless one is false there. */
 @NullMarked
-record Failure(Kind kind, String text, RunTree.Node node) {
+record Failure(Kind kind, String text, RunTree.Node node, String property) {
     /** The kinds, each with the word that the page's title has for it. */
     enum Kind {
         VIOLATION("violated"), LIVENESS("violated"), DEADLOCK("deadlock"), EXCEPTION("failed"), REPORTED("failed"), FORBIDDEN("diverged");

@@ -107,7 +107,7 @@ final class Failures {
 
     private void addViolation(String property, RunTree.Node node) {
         if (violated.add(property)) {
-            add(Failure.Kind.VIOLATION, property + " is violated " + place(node), node);
+            found.add(new Failure(Failure.Kind.VIOLATION, property + " is violated " + place(node) + ".", node, property));
         }
     }
 
@@ -149,6 +149,6 @@ final class Failures {
     }
 
     private void add(Failure.Kind kind, String text, RunTree.Node node) {
-        found.add(new Failure(kind, text.endsWith(".") ? text : text + ".", node));
+        found.add(new Failure(kind, text.endsWith(".") ? text : text + ".", node, ""));
     }
 }

@@ -53,12 +53,12 @@ record SessionView(Cursor cursor, Watches watches) {
         List<RunTree.Node> run = node.last().path();
         int first = Math.max(0, Math.min(node.depth - WINDOW / 2, run.size() - WINDOW));
         List<RunTree.Node> window = run.subList(first, Math.min(run.size(), first + WINDOW));
-        // The page finds the cause of a failure in what the steps before it have changed.
+        // The cause of a failure may lie in any step before it.
         boolean fails = window.stream().anyMatch(each -> each.move().forbidden() != null)
                 || subject.trace() != null && !subject.trace().failures().isEmpty();
         int drawn = fails && first <= MOST_BEFORE_A_FAILURE ? 0 : first;
         run(view.putObject("run").put("first", drawn).put("length", Math.max(0, run.size() - 1)), run,
-                run.subList(drawn, first + window.size()), fails);
+                run.subList(drawn, first + window.size()));
         branches(view.putArray("branches"), run);
         trace(view);
         if (!node.isRoot()) {
@@ -134,23 +134,20 @@ record SessionView(Cursor cursor, Watches watches) {
         }
     }
 
-    private void run(ObjectNode json, List<RunTree.Node> run, List<RunTree.Node> window, boolean fails) {
+    private void run(ObjectNode json, List<RunTree.Node> run, List<RunTree.Node> window) {
         // The code counts only its own steps.
         Map<Integer, Integer> depths = new HashMap<>();
         run.stream().filter(node -> node.move().code() != null)
                 .forEach(node -> depths.put(Objects.requireNonNull(node.position().machines()).steps(), node.depth));
         cursor.subject.loop(cursor.node).ifPresent(loop -> json.putObject("loop").put("start", loop.start().depth)
                 .put("end", loop.end().depth));
+        RunCause.of(cursor, window).ifPresent(failure -> json.set("failure", failure));
         ArrayNode rows = json.putArray("rows");
         for (RunTree.Node node : window) {
             Move move = node.move();
             ObjectNode row = rows.addObject().put("id", node.id).put("action", move.action()).put("node", move.node())
                     .put("placed", move.isStep() || move.kind() == Move.Kind.RESTART)
                     .put("forbidden", move.forbidden() != null).put("crash", move.code() != null && move.code().kind() == Ways.Kind.CRASH);
-            if (fails) {
-                cursor.changes(node.parent(), move).forEach(row.putArray("changes")::add);
-                row.set("obstacle", move.forbidden() == null ? null : obstacle(cursor.subject, move.forbidden()));
-            }
             ArrayNode arguments = row.putArray("args");
             move.arguments().forEach((name, value) -> arguments.add(name).add(ValueText.brief(value)));
             ArrayNode from = row.putArray("from");

@@ -104,14 +104,6 @@ class States {
     return found;
   }
 
-  /** The row of the event that changed a cell last, up to a row; -1 for the state at the beginning, null for none. */
-  lastChange(path, row) {
-    const wanted = JSON.stringify(path);
-    const cell = this.cells.findIndex((c) => JSON.stringify(c) === wanted);
-    const rows = (this.changes.get(cell) || []).filter((r) => r <= row + 1);
-    return rows.length === 0 ? null : rows[rows.length - 1] - 1;
-  }
-
   /** What a cell held before a row's event. */
   before(cell, row) {
     const rows = (this.changes.get(cell) || []).filter((r) => r < row + 1);
@@ -135,19 +127,6 @@ class States {
         if (ops[i] === VALUE || ops[i] === ADDED) {
           yield [this.cells[ops[i + 1]], this.texts[ops[i + 2]]];
         }
-      }
-    }
-  }
-
-  /** All changes up to a row's event, as causalStory takes them. */
-  *writes(last) {
-    const kinds = ["value", "value", "added", "removed", "gone", "open"];
-    const places = this.cells.map((path) => path[0] + keys(path.slice(1)));
-    for (let row = -1; row <= last && row + 1 < this.rows.length; row++) {
-      const ops = this.rows[row + 1];
-      for (let i = 0; i < ops.length; i += 3) {
-        const [variable, key = null] = this.cells[ops[i + 1]];
-        yield { row, variable, key, place: places[ops[i + 1]], kind: kinds[ops[i]], text: ops[i] === SET ? "{}" : this.texts[ops[i + 2]] };
       }
     }
   }

@@ -6,6 +6,8 @@ function verdictOf(trace) {
   if (trace.expected) {
     return trace.expected.difference ? { kind: "bad", text: text + ", not as expected" }
       : { kind: "ok", text: word === "ok" ? text : "as expected: " + text };
+  } else if (word === "ok" && trace.reported) {
+    return { kind: "bad", text: "valid steps, failed run" };
   }
   return { kind: word === "ok" || word === "known" ? (incomplete ? "open" : "ok") : word === "unknown" ? "open" : "bad", text };
 }
@@ -62,35 +64,18 @@ async function openTrace(trace) {
       badWords: trace.result.divergence ? "not allowed by the specification" : "violates a property",
       crashes: new Set((trace.crashes || []).map((a) => index.actions.indexOf(a)).filter((i) => i >= 0)),
       lookedAt: trace.lookedAt };
-    opened.set(trace.id, { ...view, story: view.bad === null ? null : await storyOfTrace(view) });
+    opened.set(trace.id, { ...view, story: view.bad === null || trace.reordered ? null : storyOfTrace(view) });
   }
   return opened.get(trace.id);
 }
 
-/** What the false conjuncts of a failure read; null if that is not known. See ConjunctReads. */
-function readsOf(module, variables, failures) {
-  const reached = DATA.modules[module] ? [module, ...DATA.modules[module].reaches || []] : [];
-  const reader = new ConjunctReads(new Map(reached.map((key) => [key, DATA.modules[key].text])), new Set(variables));
-  const reads = failures.map((failure) => reader.of(failure));
-  return reached.length === 0 || reads.length === 0 || reads.includes(null) ? null : reads.flat();
-}
-
 /** The events that explain why a trace fails; see causalStory. */
-async function storyOfTrace({ trace, states, arrows, bad }) {
+function storyOfTrace({ trace, arrows, bad }) {
   const { divergence, violations } = trace.result;
-  const failures = divergence ? divergence.attempts : violations.filter(({ event }) => event && event.n === trace.first + bad);
-  if (failures.some((failure) => failure.hidden)) {
-    // The state that violates it is none of those after the events.
-    return null;
-  }
-  await states.at(bad);
-  const reads = readsOf(trace.module, states.cells.map(([variable]) => variable), failures);
-  const sends = new Map();
-  arrows.all.forEach(({ from, to }) => sends.set(to, [...sends.get(to) || [], from]));
-  // A rejected step and an action property read the state before the step, and an invariant the state after it.
-  const last = divergence || reads && reads.some((read) => read.ofStep) ? bad - 1 : bad;
-  return reads && causalStory({ row: bad, words: "false: " + failures[0].conjunct, reads, writes: states.writes(last),
-    fromStart: trace.first === 1, first: trace.first, sendsOf: (row) => sends.get(row) || [] });
+  const failures = divergence ? [divergence] : violations.filter(({ event }) => event && event.n === trace.first + bad);
+  const { rule, conjunct = divergence.attempts[0].conjunct } = failures[0];
+  return causalStory({ row: bad, words: rule ? "breaks " + rule.split(":")[0] : "false: " + conjunct, first: trace.first,
+    causes: failures.flatMap((failure) => failure.causes), sendsOf: (row) => arrows.all.filter(({ to }) => to === row).map(({ from }) => from) });
 }
 
 /**
@@ -144,7 +129,7 @@ function Verdict({ trace, view }) {
   if (r.divergence) {
     return h(Divergence, { trace, view, divergence: r.divergence });
   } else if (r.violations) {
-    return r.violations.map((v) => h(Violated, { key: v.property, trace, view, violation: v }));
+    return r.violations.map((v) => h(Violated, { key: v.property, trace, violation: v }));
   } else if (r.known) {
     return h("section", { class: "verdict open" }, h("h2", null, "It leaves the specification where it is known to"),
       r.known.map((k) => h("p", null, h(EventLink, { trace, n: k.divergence.event.n }), " ", k.divergence.event.text, ": ",
@@ -154,10 +139,17 @@ function Verdict({ trace, view }) {
   } else if (r.verdict === "unknown") {
     return h("section", { class: "verdict open" }, h("h2", null, "Undecided after " + plural(r.events, "event")),
       h("p", null, r.reason), r.toBlame.length ? h("p", null, "The trace does not log " + r.toBlame.join(", ") + ".") : null,
+      r.suspect ? [h("p", null, "Suspect: line " + r.suspect.line + ". " + (r.suspect.rule || r.suspect.attempts[0].reason)),
+        h("ol", { class: "story" }, h(Causes, { trace, causes: r.suspect.causes }))] : null,
       h(Command, { text: trace.again }));
   } else if (r.verdict === "malformed") {
     return h("section", { class: "verdict bad" }, h("h2", null, "The trace cannot be used"),
       h("pre", { class: "scroll", tabIndex: 0 }, r.error), h(Command, { text: trace.again }));
+  } else if (trace.reported) {
+    const [headline, ...details] = trace.reported.split("\n");
+    return h("section", { class: "verdict bad" }, h("h2", null, "The run failed: " + headline),
+      details.length ? h("pre", { class: "scroll", tabIndex: 0 }, details.join("\n")) : null,
+      h("p", { class: "note" }, "This is what the run recorded. The specification allows each of its steps."));
   }
   return null;
 }
@@ -183,57 +175,19 @@ function Reason({ text }) {
   return h("p", { class: "reason" }, clauses.map((clause, i) => h("code", { key: i }, clause)));
 }
 
-/** The variable and argument of which an operand like nextBal[p] speaks, by the values of the other operands. */
-function cellOf(expression, operands) {
-  const m = /^(\w+)\[(\w+)\]$/.exec(expression);
-  if (!m) {
-    return /^\w+$/.test(expression) ? [expression] : null;
-  }
-  const key = operands.find((o) => o.expression === m[2]);
-  return key ? [m[1], key.value] : null;
-}
-
-/** Since when the parts of the state that a false conjunct speaks of have been what they are. */
-function useOrigins(view, row, operands) {
-  const [origins, setOrigins] = useState(new Map());
-  useEffect(() => {
-    let stale = false;
-    const look = async () => {
-      const found = new Map();
-      if (view && row !== null) {
-        await view.states.at(row);
-        for (const o of operands) {
-          const cell = cellOf(o.expression, operands);
-          const since = cell ? view.states.lastChange(cell, row - 1) : null;
-          if (since !== null) {
-            found.set(o.expression, since < 0 ? null : { row: since, logged: await view.events.load(since) });
-          }
-        }
-      }
-      if (!stale) {
-        setOrigins(found);
-      }
-    };
-    look();
-    return () => {
-      stale = true;
-    };
-  }, [view, row, operands]);
-  return origins;
-}
-
-function Operands({ trace, view, row, operands }) {
-  const origins = useOrigins(view, row, operands);
+function Operands({ operands }) {
   return h("table", { class: "operands" },
     h("caption", null, "with these values"),
-    h("tbody", null, operands.map((o) => {
-      const origin = origins.get(o.expression);
-      return h("tr", { key: o.expression }, h("th", { scope: "row" }, h("code", null, o.expression)),
-        h("td", null, h(Folded, { text: o.value }),
-          origins.has(o.expression) ? h("small", null, " ", origin === null ? "since the beginning"
-            : ["since ", h(EventLink, { trace, n: view.events.number(origin.row) }), ": ", view.events.action(origin.row), " ",
-              brief(view.events.action(origin.row), view.events.node(origin.row), origin.logged.args), " at ", view.events.node(origin.row)]) : null));
-    })));
+    h("tbody", null, operands.map((o) => h("tr", { key: o.expression }, h("th", { scope: "row" }, h("code", null, o.expression)),
+      h("td", null, h(Folded, { text: o.value }))))));
+}
+
+/** The parts of the state that decide a failure, each with the event that set it. */
+function Causes({ trace, causes }) {
+  return causes.length === 0 ? null : h("li", { class: "causes" }, h("h3", null, "What it contradicts"),
+    causes.map(({ text, since }) => h("div", { key: text }, h(Folded, { text }), since ? h("small", { title: since.text }, " since ",
+      trace.reordered ? "event " + since.n : h(EventLink, { trace, n: since.n }), ": ", since.action || "a step", " at ", since.node,
+      ", line " + since.line) : null)));
 }
 
 /** Which lines of an action's text hold, and which is false. */
@@ -314,8 +268,21 @@ function Divergence({ trace, view, divergence }) {
   const enabled = divergence.enabled;
   const shown = more ? enabled.here : enabled.here.slice(0, 5);
   const others = divergence.attempts.slice(1);
+  const causes = h(Causes, { trace, causes: divergence.causes });
+  const formula = h("li", null, h("h3", null, "The rule that it breaks"),
+    h("p", { class: "rule" }, h("code", null, attempt.conjunct)),
+    attempt.reason === attempt.conjunct + " is false" ? null : h(Reason, { text: attempt.reason }),
+    attempt.operands.length ? h(Operands, { operands: attempt.operands }) : null,
+    h(Differences, { differences: attempt.differences }));
+  const source = h("li", null, h("h3", null, "Where the rule stands: ", h("code", null, attempt.action)),
+    h(Rule, { module: trace.module, action: attempt.action, location: attempt.location }),
+    others.length ? h("details", null, h("summary", null, plural(others.length, "other way") + " to explain the event, none of which fits either"),
+      h("ul", null, others.map((o, i) => h("li", { key: i }, h("strong", null, o.action), " ",
+        Object.entries(o.bindings).map(([k, value]) => k + " = " + value).join(", "), ": ", h("code", null, o.reason),
+        o.location.file ? " (line " + o.location.line + ")" : "")))) : null);
   return h("section", { class: "verdict bad", "aria-labelledby": "verdict" },
     h("h2", { id: "verdict" }, "Event " + event.n + " is a step that the specification does not allow"),
+    divergence.rule ? h("p", { class: "rule in-words" }, divergence.rule) : null,
     h("ol", { class: "story" },
       h("li", null, h("h3", null, "What happened"),
         h("p", null, h("strong", null, event.node), " took the step ",
@@ -324,18 +291,10 @@ function Divergence({ trace, view, divergence }) {
             h(EventLink, { trace, n: view.events.number(from) })] : null, ":"),
         h("p", { class: "event-text" }, h("code", null, event.text)),
         logged.length ? h("p", null, "It logged ", logged.map(([k, value], i) => [i ? ", " : null, h(Folded, { text: k + " = " + value })]), ".") : null),
-      h("li", null, h("h3", null, "The rule that it breaks"),
-        h("p", { class: "rule" }, h("code", null, attempt.conjunct)),
-        attempt.reason === attempt.conjunct + " is false" ? null : h(Reason, { text: attempt.reason }),
-        attempt.operands.length ? h(Operands, { trace, view, row, operands: attempt.operands }) : null,
-        h(Differences, { differences: attempt.differences })),
-      h("li", null, h("h3", null, "Where the rule stands: ", h("code", null, attempt.action)),
-        h(Rule, { module: trace.module, action: attempt.action, location: attempt.location }),
-        others.length ? h("details", null, h("summary", null, plural(others.length, "other way") + " to explain the event, none of which fits either"),
-          h("ul", null, others.map((o, i) => h("li", { key: i }, h("strong", null, o.action), " ",
-            Object.entries(o.bindings).map(([k, value]) => k + " = " + value).join(", "), ": ", h("code", null, o.reason),
-            o.location.file ? " (line " + o.location.line + ")" : "")))) : null),
-      h("li", null, h("h3", null, "What the specification allowed instead"),
+      divergence.rule ? [causes, h("li", null, h("details", null, h("summary", null, "The rule in TLA+"), h("ol", { class: "story" }, formula, source)))]
+        : [formula, causes, source],
+      // Actions with infinitely many arguments are not listed, so an empty list would be untrue.
+      shown.length === 0 && enabled.open.length > 0 ? null : h("li", null, h("h3", null, "What the specification allowed instead"),
         shown.length ? h("ul", { class: "enabled" }, shown.map((e) => h("li", { key: e }, h("code", null, e))))
           : h("p", null, "Nothing at " + event.node + "."),
         enabled.here.length > 5 ? h("button", { type: "button", "aria-expanded": more, onClick: () => setMore(!more) },
@@ -365,8 +324,7 @@ function Changes({ changes }) {
         h("td", null, h(Folded, { text: c.before })), h("td", null, h(Folded, { text: c.after })))))));
 }
 
-function Violated({ trace, view, violation: v }) {
-  const row = v.event ? v.event.n - trace.first : null;
+function Violated({ trace, violation: v }) {
   const changed = !v.event ? [] : v.reads.filter((name) => v.before[name] !== v.after[name]);
   return h("section", { class: "verdict bad" },
     h("h2", null, "The " + v.kind + " " + v.property + " is violated"),
@@ -377,8 +335,9 @@ function Violated({ trace, view, violation: v }) {
         : h("p", null, "In the initial state.")),
       h("li", null, h("h3", null, "What is false"), h("p", { class: "rule" }, h("code", null, v.conjunct)),
         v.reason === v.conjunct + " is false" ? null : h(Reason, { text: v.reason }),
-        v.operands.length ? h(Operands, { trace, view, row, operands: v.operands }) : null,
+        v.operands.length ? h(Operands, { operands: v.operands }) : null,
         h(Changes, { changes: changed.map((name) => ({ variable: name, before: v.before[name], after: v.after[name] })) })),
+      h(Causes, { trace, causes: v.causes }),
       h("li", null, h("h3", null, "Where it stands"), h(Rule, { module: trace.module, action: v.property, location: v.location }))),
     h(Command, { text: trace.again }));
 }
@@ -540,7 +499,7 @@ function Inspector({ view, row, onSelect }) {
     h("div", { "aria-live": "polite", class: "now" },
       h("h3", null, "Event " + events.number(at), " ", h("small", null, "at ", node, shown.logged.line ? ", line " + shown.logged.line + " of the trace" : "")),
       h("p", { class: "event-text" }, h("strong", null, action), " ", h("code", null, pairs(shown.logged.args).map(([k, value]) => k + " = " + value).join(", "))),
-      isBad ? h("p", { class: "stop" }, "Not allowed by the specification: ", h("code", null, attempt.reason)) : null,
+      isBad ? h("p", { class: "stop" }, "Not allowed by the specification: ", trace.result.divergence.rule || h("code", null, attempt.reason)) : null,
       from >= 0 ? h("p", null, "Message from ", go(from), ["", ", overtaken by a later one", ", received again"][events.index.arrival[at]], ".") : null,
       to.length ? h("p", null, "Heard of by ", to.slice(0, 5).map((a, i) => [i ? ", " : null, go(a.to)]), to.length > 5 ? " and " + (to.length - 5) + " more" : null, ".") : null,
       view.arrows.unheard.has(at) ? h("p", null, "What it sent is received by no event of this trace.") : null,

@@ -152,10 +152,10 @@ class ReportPageTest {
 
     @Test
     void opensWithTheDivergenceAndSaysWhichMessageBrokeWhichRule() throws IOException {
-        browser.open(page, "").untilText("h1", "bug.ndjson").untilText(".inspector", "Event 52").untilText(".operands", "since");
+        browser.open(page, "").untilText("h1", "bug.ndjson").untilText(".inspector", "Event 52").untilText(".causes", "since");
         assertThat(browser.text("#verdict")).isEqualTo("Event 52 is a step that the specification does not allow");
         assertThat(browser.text(".story")).contains("p1 took the step ReceiveBeginBallot, on a message that p2 sent in event 29")
-                .contains("m.bal = nextBal[p]", "1 = 2 is false", "since event 31: ReceiveNextBallot bal 2 at p1")
+                .contains("m.bal = nextBal[p]", "1 = 2 is false", "since event 31: ReceiveNextBallot at p1, line 32")
                 .contains("Asked for its vote, p votes if this is the very ballot that it promised to wait for")
                 .contains("SendNextBallot(p = \"p1\")");
         assertThat(browser.text(".story .module .line.false")).contains("m.bal = nextBal[p]")
@@ -187,7 +187,7 @@ class ReportPageTest {
 
     /** A guard on a set, a condition of an assignment, and a guard that reads a channel through an operator. */
     @ParameterizedTest
-    @CsvSource({"mutex/lamport-mutex/enters-on-replies-alone, 1 2 3 5 11 14", "time/chandy-lamport/records-behind-the-marker, 3 9 12 18",
+    @CsvSource({"mutex/lamport-mutex/enters-on-replies-alone, 1 3 5 14", "time/chandy-lamport/records-behind-the-marker, 3 9 12 18",
         "traversal/gallager-humblet-spira/names-by-level, 3 5 6"})
     void otherFailuresOpenWithTheirCauses(String run, String events) throws IOException {
         Path drawn = Report.of(SPECS).traces(List.of(ROOT.resolve("traces/" + run + ".ndjson"))).work(temp.resolve("none"))
@@ -199,31 +199,14 @@ class ReportPageTest {
         assertThat(Labels.collisions(browser)).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = ';', textBlock = """
-            x[p] = r.y;                              x[1]
-            \\A q \\in S : x[q] > 0;                  x
-            At(x, p) = local;                        x[1] y[2]
-            x' = [x EXCEPT ![p] = y[<<p, 3>>]];      x[1] y[<<1, 3>>]
-            Indented;                                y
-            Other!Holds;                             unknown
-            p ++ 1;                                  unknown
-            """)
-    void findsWhatAConjunctReadsOrSaysThatItCannot(String conjunct, String reads) throws IOException {
-        String module = """
-                ---- MODULE M ----
-                VARIABLES x, y
-                At(f, k) == f[k] (* y *)
-                  Indented == y # {} \\* x
-                a ++ b == x[a] + b
-                Other == INSTANCE N
-                A(p) == LET local == y[2] IN TRUE
-                ====""";
-        assertThat(browser.run(Files.readString(Path.of("src/main/resources/dev/synod/report/reads.js")) + """
-                const reads = new ConjunctReads(new Map([['M', arguments[0]]]), new Set(['x', 'y']))
-                    .of({ conjunct: arguments[1], action: 'A', bindings: { p: '1' }, location: { file: 'M', line: 7 } });
-                return reads ? reads.map(({ variable, key }) => variable + (key ? `[${key}]` : '')).join(' ') : 'unknown';
-                """, module, conjunct)).isEqualTo(reads);
+    @Test
+    void aRuleWithASentenceOpensWithItAndFoldsItsFormula() throws IOException {
+        Path drawn = Report.of(SPECS).traces(List.of(ROOT.resolve("traces/paxos/any-raft/ignores-the-logs.ndjson")))
+                .work(temp.resolve("none")).gather(line -> { }).write(temp.resolve("sentence"));
+        browser.open(drawn, "").untilText(".causal", "breaks LeaderIsUpToDate");
+        assertThat(browser.text("#verdict + p")).startsWith("LeaderIsUpToDate: A ");
+        assertThat(browser.text(".story")).contains("since event").doesNotContain("\\A ", "\\E ");
+        assertThat(browser.complaints()).isEmpty();
     }
 
     @Test
@@ -642,7 +625,9 @@ class ReportPageTest {
     /** Whoever writes an algorithm writes what is needed; nothing is written for the page. */
     @Test
     void everyAlgorithmCanBeLearnt() throws IOException {
-        List<Algorithm> algorithms = Algorithm.all(SPECS, ROOT.resolve("traces")).stream().filter(a -> a.traces() > 0).toList();
+        List<Algorithm> algorithms = Algorithm.all(SPECS, ROOT.resolve("traces")).stream().filter(a -> a.traces() > 0)
+                // These rules have traces, but are no algorithm to learn.
+                .filter(a -> !a.name().equals("any-raft")).toList();
         Path all = Report.of(SPECS).recorded(temp.resolve("none")).work(temp.resolve("nothing")).gather(line -> { }).write(temp.resolve("all"));
         browser.open(all, "learn").untilText("h1", "Learn");
         assertThat(browser.all(".lessons dt").stream().map(WebElement::getText).sorted().toList())

@@ -38,7 +38,7 @@ class ScreenshotTest {
         try (Browser browser = Browser.start(temp)) {
             browser.size(WIDTH, HEIGHT);
             browser.prefers("light");
-            browser.open(page, "").untilText(".inspector", "Event 52").untilText(".operands", "since");
+            browser.open(page, "").untilText(".inspector", "Event 52").untilText(".causes", "since");
             hideFolders(browser, ROOT, temp);
             frame(browser);
 

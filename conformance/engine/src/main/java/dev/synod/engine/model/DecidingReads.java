@@ -4,14 +4,17 @@ import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.TemporalFormula;
 import dev.synod.engine.Variable;
+import dev.synod.engine.compile.Context;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.MapValue;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -37,13 +40,12 @@ public final class DecidingReads {
         this.descent = descent;
     }
 
-    /**
-     * Returns what a formula reads, as far as that is found within the evaluator's time limit; nothing for an effect.
-     */
-    public static List<StateRead> of(Evaluator evaluator, Item formula, State state) {
-        DecidingReads search = new DecidingReads(new Descent(evaluator, state, evaluator.engine().unknown()));
+    /** Returns what a conjunct reads of a state, as far as that is found within the evaluator's time limit. */
+    public static List<StateRead> of(Evaluator evaluator, Diagnosis.Guard guard, State state) {
+        DecidingReads search = new DecidingReads(new Descent(evaluator, state, guard.next()));
         try {
-            search.visit(formula);
+            search.visit(guard.formula());
+            guard.conditions().forEach(search::visit);
         } catch (LimitException e) {
             // What was found so far is still true.
         }
@@ -53,11 +55,15 @@ public final class DecidingReads {
     private void visit(Item item) {
         Expr expr = item.expr();
         Level level = TemporalFormula.level(expr, item.context());
-        if (level != Level.STATE || ++visited > MOST_VISITED || expr instanceof Expr.Lambda
-                || expr.is(Builtin.ENABLED)) {
+        if (level == Level.CONSTANT || level == Level.TEMPORAL || ++visited > MOST_VISITED
+                || expr instanceof Expr.Lambda || expr.is(Builtin.ENABLED) || expr.is(Builtin.PRIME)
+                || expr.is(Builtin.UNCHANGED)) {
             return;
         }
         List<Item> parts = expr.parts().stream().map(part -> new Item(part, item.context())).toList();
+        if (expr.is(Builtin.IF)) {
+            visit(parts.get(0));
+        }
         StateRead read = expr.is(Builtin.IN) || expr.is(Builtin.NOT_IN) ? membership(parts.get(0), parts.get(1))
                 : place(item);
         if (read != null) {
@@ -68,14 +74,36 @@ public final class DecidingReads {
             visit(parts.get(0));
         } else if (expr instanceof Expr.Bind bind) {
             binder(bind, item);
-        } else if (isOfArguments(expr)) {
-            // Whole arguments say more than the parts of them that the operator reads.
+        } else if (expr instanceof Expr.Except except) {
+            update(except, item.context());
+        } else if (isOfArguments(expr) && parts.stream().noneMatch(this::isWholeTable)) {
+            // Whole arguments say more than the parts of them that the operator reads, unless one is a whole network.
             parts.forEach(this::visit);
         } else {
-            if (expr.is(Builtin.IF)) {
-                visit(parts.get(0));
-            }
             descent.meaning(item).map(List::of).orElse(parts).forEach(this::visit);
+        }
+    }
+
+    private boolean isWholeTable(Item argument) {
+        StateRead place = place(argument);
+        return place != null && place.keys().isEmpty() && descent.from().get(place.variable()) instanceof MapValue;
+    }
+
+    /** Visits what the new entry is computed from. The other entries are only carried over. */
+    private void update(Expr.Except except, Context context) {
+        if (except.function() instanceof Expr.Except earlier) {
+            update(earlier, context);
+        }
+        Expr entry = except.function();
+        for (Expr key : except.path()) {
+            entry = new Expr.Index(entry, key, except.position());
+        }
+        Value old = descent.value(entry, context);
+        if (old != null) {
+            visit(new Item(except.value(), context.bind(except.old(), old)));
+        }
+        if (Exprs.free(except.value()).contains(except.old())) {
+            visit(new Item(entry, context));
         }
     }
 
@@ -86,21 +114,23 @@ public final class DecidingReads {
     }
 
     private void binder(Expr.Bind bind, Item item) {
-        if (bind.binder() != Binder.EXISTS && bind.binder() != Binder.FOR_ALL) {
-            // A set or function that is built from the state has no single cause.
+        boolean filters = bind.binder() == Binder.FILTER;
+        if (!filters && bind.binder() != Binder.EXISTS && bind.binder() != Binder.FOR_ALL) {
+            // Any other set or function that is built from the state has no single cause.
             return;
         }
-        boolean decides = bind.binder() == Binder.EXISTS;
-        boolean isDecidedByOne = has(item, decides);
+        boolean decides = bind.binder() != Binder.FOR_ALL;
+        boolean isDecidedByOne = !filters && has(item, decides);
+        boolean selects = filters || isDecidedByOne;
         List<Item> instances = new ArrayList<>();
         descent.instances(bind, 0, item.context(), instance -> {
-            if (!isDecidedByOne || has(instance, decides)) {
+            if (!selects || has(instance, decides)) {
                 instances.add(instance);
             }
             return instances.size() >= (isDecidedByOne ? 1 : MOST_VISITED / 10) ? Descent.STOP : Optional.empty();
         });
-        if (isDecidedByOne && !instances.isEmpty()) {
-            bind.ranges().forEach(range -> chosen(range, instances.get(0)));
+        if (selects) {
+            instances.forEach(instance -> bind.ranges().forEach(range -> chosen(range, instance)));
         }
         instances.forEach(this::visit);
     }
@@ -124,7 +154,12 @@ public final class DecidingReads {
     }
 
     private @Nullable StateRead membership(Item element, Item set) {
-        boolean isKey = set.expr().is(Builtin.DOMAIN);
+        Optional<Item> meaning = set.expr().is(Builtin.IF) ? Optional.empty() : descent.meaning(set);
+        if (meaning.isPresent()) {
+            return membership(element, meaning.get());
+        }
+        boolean isKey = set.expr().is(Builtin.DOMAIN)
+                || (set.expr() instanceof Expr.Call call && call.symbol().name().equals("BagToSet"));
         StateRead place = place(isKey ? new Item(set.expr().parts().get(0), set.context()) : set);
         Value value = place == null ? null : descent.value(element.expr(), element.context());
         return place == null || value == null ? null : isKey ? place.at(value) : place.having(value);

@@ -178,8 +178,19 @@ public final class Diagnosis {
         }
     }
 
-    /** A conjunct, with the definition that names it in its action; null if it stands there itself. */
-    public record Guard(Item formula, @Nullable Definition rule) {}
+    /**
+     * A conjunct.
+     *
+     * @param rule       the definition that names it in its action; null if it stands there itself
+     * @param conditions those of the arms of IF and CASE in which it stands
+     * @param next       the next state, as far as it is known
+     */
+    public record Guard(Item formula, @Nullable Definition rule, List<Item> conditions, State next) {
+        /** Takes a formula that stands by itself. */
+        public Guard(Item formula, State next) {
+            this(formula, null, List.of(), next);
+        }
+    }
 
     /**
      * The next state as far as it is known.
@@ -198,8 +209,8 @@ public final class Diagnosis {
         String reason = reason(item, from, to);
         List<Map.Entry<String, String>> operands = Stream.concat(operands(item, from, to.reached()).stream(), setsRead.stream())
                 .distinct().toList();
-        Guard guard = new Guard(item, rules.get(item));
         Arm arm = arms.get(item);
+        Guard guard = new Guard(item, rules.get(item), arm == null ? List.of() : arm.conditions(), to.reached());
         if (arm == null) {
             return new Described(text, location, reason, operands, guard);
         }

@@ -10,8 +10,10 @@ import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
+import dev.synod.spec.Builtin;
 import dev.synod.spec.difference.DifferenceText;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.NextRelation;
 import dev.synod.spec.resolved.NextRelation.Exists;
@@ -146,9 +148,11 @@ public final class Obstacles {
             }
         }
 
-        private void offer(Context context, String text, Expr where, String reason, List<Map.Entry<String, String>> operands) {
+        private void offer(Context context, String text, Expr where, String reason, List<Map.Entry<String, String>> operands,
+                @Nullable Item formula) {
+            Diagnosis.Guard guard = formula == null ? null : new Diagnosis.Guard(formula, given);
             offer(new Obstacle(plan.disjunct().name(), plan.shownBindings(context),
-                    new Described(text, where.position(), reason, operands), 0));
+                    new Described(text, where.position(), reason, operands, guard), 0));
         }
 
         @Override
@@ -173,7 +177,7 @@ public final class Obstacles {
         public void condition(NextRelation.Condition condition, Context context) {
             Expr test = condition.expression();
             offer(context, source.text(test), test, source.text(test) + " is " + (condition.holds() ? "false" : "true"),
-                    diagnosis.operands(new Item(test, context), from, given));
+                    diagnosis.operands(new Item(test, context), from, given), new Item(test, context));
         }
 
         @Override
@@ -189,7 +193,10 @@ public final class Obstacles {
                 operands.add(Map.entry("the most similar element of " + bound, wording.operand(nearest)));
                 reason += ValueDifferences.fromNearest(nearest, value);
             }
-            offer(context, exists.names() + " \\in " + bound, exists.bound(), reason, operands);
+            Expr test = new Expr.Op(Builtin.IN, List.of(Exprs.name(exists.ids().get(0)), exists.bound()), exists.bound().position());
+            boolean isPlain = !exists.tuple() && !(value instanceof Partial);
+            offer(context, exists.names() + " \\in " + bound, exists.bound(), reason, operands,
+                    isPlain ? new Item(test, Binding.bound(context, exists, value)) : null);
         }
 
         @Override
@@ -199,7 +206,7 @@ public final class Obstacles {
             DifferenceText words = new DifferenceText("by the specification", "in the event's argument");
             Optional<String> difference = ValueDifferences.ifLong(words, actual, value, path -> text + path);
             offer(context, text, expression, difference.orElse(both),
-                    difference.isEmpty() ? List.of() : List.of(Map.entry(text, wording.operand(actual))));
+                    difference.isEmpty() ? List.of() : List.of(Map.entry(text, wording.operand(actual))), new Item(expression, context));
         }
 
         @Override

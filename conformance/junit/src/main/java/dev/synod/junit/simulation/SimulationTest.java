@@ -1,5 +1,7 @@
 package dev.synod.junit.simulation;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.files.OutputFile;
 import dev.synod.junit.TraceReplay;
 import dev.synod.junit.simulation.Schedule.Event;
@@ -377,9 +379,13 @@ public final class SimulationTest<M> implements AutoCloseable {
                 run.trace(), run.thrown()));
     }
 
+    private ValidatedTrace validate(String trace) {
+        byte[] bytes = trace.getBytes(StandardCharsets.UTF_8);
+        return replayer.validate(TraceReader.of(new ByteArrayInputStream(bytes), TRACE), ReplayListener.NONE);
+    }
+
     private Judged judge(Run run) {
-        byte[] trace = run.trace().getBytes(StandardCharsets.UTF_8);
-        ValidatedTrace validated = replayer.validate(TraceReader.of(new ByteArrayInputStream(trace), TRACE), ReplayListener.NONE);
+        ValidatedTrace validated = validate(run.trace());
         ReplayResult result = validated.result();
         Schedule schedule = run.schedule();
         Throwable thrown = run.thrown();
@@ -405,16 +411,29 @@ public final class SimulationTest<M> implements AutoCloseable {
         return new Judged(result, new Finding(reason, schedule, details, run.trace(), null));
     }
 
-    private static AssertionFailedError failure(Finding finding, String origin) {
+    /** The events of a stalled run break no rule, so its header says what is wrong, for the pages that show it. */
+    private static String traceToKeep(Finding finding) throws IOException {
+        if (!finding.reason().equals(Finding.NO_PROGRESS)) {
+            return finding.trace();
+        }
+        int end = finding.trace().indexOf('\n');
+        JsonNode header = new ObjectMapper().readTree(finding.trace().substring(0, end));
+        header.withObject("/source").put("failure", finding.reason() + "\n" + finding.details());
+        return header + finding.trace().substring(end);
+    }
+
+    private AssertionFailedError failure(Finding finding, String origin) {
         Path file = TraceReplay.traces().resolve("simulation-" + Integer.toHexString(finding.trace().hashCode()) + ".ndjson");
         String kept;
         try {
-            kept = Words.path(OutputFile.writeString(file, finding.trace()));
+            kept = Words.path(OutputFile.writeString(file, traceToKeep(finding)));
         } catch (IOException e) {
             kept = "not written: " + Words.why(e);
         }
         String details = finding.details().replace("replay " + TRACE, "replay " + Words.shell(Words.path(file)));
-        return FailureFrames.failure(finding.reason() + "\n" + details
+        // A finding has no component for the rule.
+        String rule = finding.reason().equals(Finding.UNDECIDED) ? "" : validate(finding.trace()).rule();
+        return FailureFrames.failure((rule.isEmpty() ? "" : rule + "\n") + finding.reason() + "\n" + details
                 + "\n  found by  " + origin + "\n  trace     " + kept + "\n  repeat    check(\"" + finding.schedule() + "\")",
                 finding.thrown());
     }

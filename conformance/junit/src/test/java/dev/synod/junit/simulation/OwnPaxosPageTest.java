@@ -174,7 +174,10 @@ class OwnPaxosPageTest {
         withCluster(3, replacing(queue, queue.replace(";", "; if (disk.promised.round() > 0) { return; }")), test -> {
             assertThat(oneLine(catchThrowable(() -> test.check(1, 500)).getMessage())).containsSubsequence(shown);
             String schedule = shown.get(shown.size() - 1).split("\"")[1];
-            assertThat(catchThrowable(() -> test.check(schedule))).hasMessageStartingWith(Finding.NO_PROGRESS);
+            String message = catchThrowable(() -> test.check(schedule)).getMessage();
+            assertThat(message).startsWith(Finding.NO_PROGRESS);
+            Path kept = Path.of(message.replaceFirst("(?s).*\n  trace +([^\n]*).*", "$1"));
+            assertThat(kept).content().contains("\"failure\":\"" + Finding.NO_PROGRESS);
         });
     }
 
@@ -207,7 +210,8 @@ class OwnPaxosPageTest {
         List<String> shown = shownAfter("## A bug");
         withCluster(3, replacing(VOTE + " " + REPLY, REPLY + VOTE), test -> {
             assertThat(shown).isNotEmpty();
-            assertThat(oneLine(catchThrowable(() -> test.check(1, 500)).getMessage())).containsSubsequence(shown);
+            assertThat(oneLine(catchThrowable(() -> test.check(1, 500)).getMessage())).containsSubsequence(shown)
+                    .startsWith("Paxos!DiskKeepsVotes: A node must");
             assertThat(test.crashAfterSend(0).search(1, 50).finding()).isEmpty();
         });
     }

@@ -31,6 +31,7 @@ final class FailureText {
     private static final int MAX_ENABLED = 6;
     private static final int REASON_LINES = 8;
     private static final int RULE_LINES = 3;
+    private static final int SHORTEST_FACT = 60;
 
     private final List<String> lines = new ArrayList<>();
     private boolean shortened;
@@ -46,13 +47,22 @@ final class FailureText {
         return text.finished();
     }
 
-    static List<String> of(String trace, Violation violation, String comment) {
+    static List<String> of(ValidatedTrace.Suspect suspect) {
+        FailureText text = new FailureText();
+        Divergence divergence = suspect.divergence();
+        text.lines.add(Rows.row("suspect", suspect.log() + ":" + divergence.line()
+                + " stops the furthest order; one that was not tried may explain it"));
+        text.closest(divergence.event(), divergence.closest(), suspect.cause());
+        return text.finished();
+    }
+
+    static List<String> of(String trace, Violation violation, String comment, Cause cause) {
         FailureText text = new FailureText();
         text.lines.add(trace + ":" + violation.line() + ": the trace violates the " + violation.kind() + " " + violation.property());
         if (!comment.isEmpty()) {
             text.wrap("comment", comment, 2);
         }
-        text.violated(violation);
+        text.violated(violation, cause);
         return text.finished();
     }
 
@@ -77,23 +87,36 @@ final class FailureText {
         lines.add(Rows.row("at", place(attempt.location())));
         List<String> operands = operands(attempt.operands());
         list("where", attempt.differences().isEmpty() ? operands : fitting(operands));
-        list("cause", facts(cause, operands));
+        facts(cause, operands);
         list("step", fitting(attempt.differences().stream().limit(MAX_DIFFERENCES).map(FailureText::step).toList()));
     }
 
-    /** Leaves out what is too long, and what only repeats an operand. */
-    private static List<String> facts(Cause cause, List<String> operands) {
-        List<String> facts = new ArrayList<>();
+    /** Adds a row for each fact, unless it only repeats an operand. Values give way to the number and place of the event. */
+    private void facts(Cause cause, List<String> operands) {
+        String label = "cause";
         for (Cause.Fact fact : cause.facts()) {
-            TraceEvent since = fact.since();
-            if (since != null) {
-                String start = fact.text() + " since event " + since.n() + at(since);
-                facts.add(Rows.fits(start + ": " + since.describe()) ? start + ": " + since.describe() : start);
-            } else if (!operands.contains(fact.text())) {
-                facts.add(fact.text());
+            Cause.Origin since = fact.since();
+            if (since == null && operands.contains(fact.text())) {
+                continue;
             }
+            String when = since == null ? "" : " since event " + since.event().n() + at(since.event()) + place(since);
+            int room = Math.max(SHORTEST_FACT, Rows.WIDTH - Rows.row("", when).length());
+            String start = withoutMiddle(Printable.line(fact.text()), room) + when;
+            String whole = since == null ? start : start + ": " + since.event().describe();
+            lines.add(Rows.row(label, Rows.fits(whole) ? whole : start));
+            label = "";
         }
-        return facts.stream().filter(Rows::fits).toList();
+    }
+
+    private static String place(Cause.Origin origin) {
+        return origin.log().isEmpty() ? "" : " (" + origin.log() + ":" + origin.line() + ")";
+    }
+
+    /** Keeps both ends, since the variable stands at one of them. */
+    private String withoutMiddle(String text, int room) {
+        int half = (room - " ... ".length()) / 2;
+        shortened |= text.length() > room;
+        return text.length() <= room ? text : text.substring(0, half) + " ... " + text.substring(text.length() - half);
     }
 
     private static String step(VariableDifference difference) {
@@ -139,7 +162,7 @@ final class FailureText {
         list("enabled", rows);
     }
 
-    private void violated(Violation violation) {
+    private void violated(Violation violation, Cause cause) {
         TraceEvent event = violation.event();
         if (event == null) {
             lines.add(Rows.row("event", "none: it is the initial state"));
@@ -153,6 +176,7 @@ final class FailureText {
         }
         lines.add(Rows.row("at", place(violation.location())));
         list("where", operands(violation.operands()));
+        facts(cause, operands(violation.operands()));
         list("state", violation.reads().stream().limit(MAX_OPERANDS).map(variable -> change(violation, variable)).toList());
         if (violation.explanations() > 1) {
             lines.add(Rows.row("likewise",

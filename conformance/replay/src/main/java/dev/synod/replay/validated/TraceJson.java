@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.replay.engine.explanation.Cause;
 import dev.synod.replay.result.Attempt;
 import dev.synod.replay.result.Coverage;
 import dev.synod.replay.result.Divergence;
@@ -73,6 +74,18 @@ public final class TraceJson {
         return node;
     }
 
+    /** Returns the rule and the causes of a failure. Events without a log are in the given file. */
+    public static ObjectNode of(Cause cause, String file) {
+        ObjectNode node = NODES.objectNode().put("rule", cause.rule());
+        ArrayNode facts = node.putArray("causes");
+        for (Cause.Fact fact : cause.facts()) {
+            Cause.Origin since = fact.since();
+            facts.addObject().put("text", fact.text()).set("since", since == null ? null
+                    : event(since.event()).put("log", since.log().isEmpty() ? file : since.log()).put("line", since.line()));
+        }
+        return node;
+    }
+
     /** Returns findings as an array. Those without a place are about the given file. */
     public static JsonNode findings(List<Finding> findings, String file) {
         return JSON.valueToTree(findings.stream().map(finding -> finding.orIn(file).fields()).toList());
@@ -81,14 +94,15 @@ public final class TraceJson {
     /** Adds why the verdict is what it is. */
     private static void reason(Verdict verdict, ValidatedTrace trace, ObjectNode node) {
         if (verdict instanceof Verdict.Diverged diverged) {
-            ObjectNode divergence = divergence(diverged.divergence());
+            ObjectNode divergence = divergence(diverged.divergence()).setAll(of(trace.cause(), trace.file()));
             if (trace.detail() instanceof ValidatedTrace.FailedHistory history) {
                 divergence.set("timeline", history.timeline().json());
             }
             node.set("divergence", divergence);
         } else if (verdict instanceof Verdict.Violated violated) {
             ArrayNode violations = node.putArray("violations");
-            violated.violations().forEach(v -> violations.add(violation(v).put("comment", trace.comment(v))));
+            violated.violations().forEach(v -> violations.addObject().<ObjectNode>setAll(violation(v))
+                    .put("comment", trace.comment(v)).setAll(of(trace.cause(v), trace.file())));
             node.set("undecided", JSON.valueToTree(violated.undecided()));
         } else if (verdict instanceof Verdict.Failed failed) {
             node.putObject("failure").put("node", failed.failure().node()).put("action", failed.failure().action())
@@ -101,6 +115,10 @@ public final class TraceJson {
         } else if (verdict instanceof Verdict.Unknown unknown) {
             node.put("reason", unknown.reason());
             node.set("toBlame", JSON.valueToTree(unknown.variables()));
+            if (trace.detail() instanceof ValidatedTrace.Suspect suspect) {
+                ObjectNode rejected = divergence(suspect.divergence()).put("log", suspect.log());
+                node.set("suspect", rejected.setAll(of(suspect.cause(), suspect.log())));
+            }
         } else if (verdict instanceof Verdict.Malformed malformed) {
             node.put("error", malformed.error());
         }

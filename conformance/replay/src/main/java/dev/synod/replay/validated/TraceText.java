@@ -36,6 +36,11 @@ public final class TraceText {
         return of(ValidatedTrace.of(result, List.of()), again, false);
     }
 
+    /** Returns the rows that explain a suspicion. */
+    public static List<String> of(ValidatedTrace.Suspect suspect) {
+        return FailureText.of(suspect).stream().map(Printable::line).toList();
+    }
+
     private static List<String> raw(ValidatedTrace trace, String again, boolean unfinished) {
         ReplayResult result = trace.result();
         List<String> lines = new ArrayList<>();
@@ -58,7 +63,7 @@ public final class TraceText {
             lines.add("  rerun     " + again);
         } else if (verdict instanceof Verdict.Violated violated) {
             for (Violation violation : violated.violations()) {
-                lines.addAll(FailureText.of(result.trace(), violation, trace.comment(violation)));
+                lines.addAll(FailureText.of(result.trace(), violation, trace.comment(violation), trace.cause(violation)));
             }
             violated.undecided().forEach(u -> lines.add("  unknown   " + u));
             lines.add("  rerun     " + again);
@@ -76,6 +81,9 @@ public final class TraceText {
             lines.add("  because   " + unknown.reason());
             if (!unknown.variables().isEmpty()) {
                 lines.add("  cause     the trace does not log " + String.join(", ", unknown.variables()));
+            }
+            if (trace.detail() instanceof ValidatedTrace.Suspect suspect) {
+                lines.addAll(of(suspect));
             }
             lines.add("  rerun     " + again);
         } else if (verdict instanceof Verdict.Malformed malformed) {

@@ -28,10 +28,14 @@ import org.jspecify.annotations.Nullable;
  * @param result the verdict and the counts, without warnings
  * @param file   the file that a finding without a place is about; empty for several logs
  * @param detail what is known of the verdict beyond its released form; null if nothing is
- * @param cause  what lies behind the false guard of a divergence
+ * @param causes what lies behind the false conjuncts, by violated property or under {@link #DIVERGENCE}
  */
 @NullMarked
-public record ValidatedTrace(ReplayResult result, String file, List<Finding> warnings, @Nullable Detail detail, Cause cause) {
+public record ValidatedTrace(ReplayResult result, String file, List<Finding> warnings, @Nullable Detail detail,
+        Map<String, Cause> causes) {
+    /** The key of a divergence's cause. No property has this name. */
+    public static final String DIVERGENCE = "";
+
     /** The findings of loading that can lack a place. The released writers give their ids. */
     private static final Set<FindingKind> OF_LOADING = Set.of(FindingKind.IGNORED_VALUE, FindingKind.NOT_HONOURED);
 
@@ -59,6 +63,9 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
     /** Where merged logs diverge: after so many events of each log, the next event of one of them was rejected. */
     public record Rejection(List<Long> cut, int log) implements Detail {}
 
+    /** The event that stops the furthest order of merged logs. An order that was not tried may explain it. */
+    public record Suspect(String log, Divergence divergence, Cause cause) implements Detail {}
+
     /** Accepts no run with faults outside the system model: a lost message may look like a slow one. */
     public ValidatedTrace {
         boolean isAccepted = result.verdict() instanceof Verdict.Ok || result.verdict() instanceof Verdict.Known;
@@ -72,7 +79,7 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
 
     /** Returns a result with its warnings. */
     public static ValidatedTrace of(ReplayResult result, List<Finding> warnings) {
-        return new ValidatedTrace(result, result.trace(), warnings, null, Cause.NONE);
+        return new ValidatedTrace(result, result.trace(), warnings, null, Map.of());
     }
 
     /** Returns the result for a trace that cannot be read. */
@@ -92,18 +99,18 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
 
     /** Returns this with more about its verdict. */
     public ValidatedTrace with(@Nullable Detail more) {
-        return new ValidatedTrace(result, file, warnings, more, cause);
+        return new ValidatedTrace(result, file, warnings, more, causes);
     }
 
-    /** Returns this with the cause of its divergence. */
-    public ValidatedTrace with(Cause found) {
+    /** Returns this with the causes of its failures. */
+    public ValidatedTrace with(Map<String, Cause> found) {
         return new ValidatedTrace(result, file, warnings, detail, found);
     }
 
     /** Returns this with another result. Comments stay; another detail only if the verdict does. */
     public ValidatedTrace with(ReplayResult other) {
         boolean same = other.verdict().equals(verdict());
-        return new ValidatedTrace(other, file, warnings, same || detail instanceof Comments ? detail : null, same ? cause : Cause.NONE);
+        return new ValidatedTrace(other, file, warnings, same || detail instanceof Comments ? detail : null, same ? causes : Map.of());
     }
 
     /** Returns this with another verdict after so many events. */
@@ -118,7 +125,7 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
 
     /** Returns this with one more warning. */
     public ValidatedTrace plus(Finding warning) {
-        return new ValidatedTrace(result, file, Stream.concat(warnings.stream(), Stream.of(warning)).toList(), detail, cause);
+        return new ValidatedTrace(result, file, Stream.concat(warnings.stream(), Stream.of(warning)).toList(), detail, causes);
     }
 
     /** Returns this for events that leave something open, from a log of which some lines were skipped. */
@@ -167,6 +174,22 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
         }
         all.addAll(warnings);
         return all;
+    }
+
+    /** Returns the cause of the divergence. */
+    public Cause cause() {
+        return causes.getOrDefault(DIVERGENCE, Cause.NONE);
+    }
+
+    /** Returns the cause of a violation, whose rule is the property. */
+    public Cause cause(Violation violation) {
+        String rule = comment(violation).isEmpty() ? "" : violation.property() + ": " + comment(violation);
+        return new Cause(rule, causes.getOrDefault(violation.property(), Cause.NONE).facts());
+    }
+
+    /** Returns the sentence of the first rule or property that is broken; empty if there is none. */
+    public String rule() {
+        return (verdict() instanceof Verdict.Violated violated ? cause(violated.violations().get(0)) : cause()).rule();
     }
 
     /** Returns the comment of a violated property; empty if it has none. */

@@ -91,7 +91,7 @@ function Obstacle({ obstacle, module }) {
       " fails at:"),
     h("p", { class: "rule" }, h("code", null, pluscal ? pluscal.text : obstacle.conjunct)),
     obstacle.reason === obstacle.conjunct + " is false" ? null : h("p", { class: "reason" }, h("code", null, obstacle.reason)),
-    obstacle.operands.length ? h(Operands, { view: null, row: null, operands: obstacle.operands }) : null,
+    obstacle.operands.length ? h(Operands, { operands: obstacle.operands }) : null,
     h(Differences, { differences: obstacle.differences || [] }),
     DATA.modules[location.file] ? source : null);
 }

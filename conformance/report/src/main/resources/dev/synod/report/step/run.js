@@ -26,38 +26,9 @@ function runView(run) {
     unplaced: new Set(run.rows.flatMap((row, i) => row.placed ? [] : [i])) };
 }
 
-/** The changes of the steps up to a row, as causalStory takes them. */
-function writesOf(rows, last) {
-  return rows.slice(0, last + 1).flatMap((step, row) => (step.changes || []).flatMap((change) => {
-    const sign = [" = ", " + ", " \u2212 "].find((each) => topLevel(change, each).length > 1);
-    if (!sign) {
-      // A long key is cut off, brackets and all.
-      return [{ row, variable: change.split("[")[0], key: null, place: change, kind: "open", text: "" }];
-    }
-    const [place] = topLevel(change, sign);
-    const text = change.slice(place.length + sign.length);
-    const [variable] = place.split("[");
-    const key = place === variable ? null : topLevel(place.slice(variable.length + 1).replace(/\](\[|$)/g, ","))[0];
-    const write = { row: step.action === "Init" ? -1 : row, variable, key, place };
-    return sign === " = " ? [{ ...write, kind: "value", text }]
-      : topLevel(text.slice(1, -1)).map((element) => ({ ...write, kind: sign === " + " ? "added" : "removed", text: element }));
-  }));
-}
-
-/** The steps that explain the current step if it is forbidden, or else the first that is, or else a violated invariant; see causalStory. */
-function storyOfRun({ run, step, variables, trace }, module) {
-  const { rows, first } = run;
-  const forbidden = rows[step - first] && rows[step - first].forbidden ? step - first : rows.findIndex((row) => row.forbidden);
-  const violation = trace && trace.failures.find((failure) => failure.kind === "violation" && /^\w+ is violated/.test(failure.text));
-  const row = forbidden >= 0 ? forbidden : rows.findIndex((each) => violation && each.id === violation.id);
-  if (row < 0 || run.loop) {
-    return null;
-  }
-  const failure = rows[row].obstacle || { conjunct: violation.text.split(" ")[0] };
-  const isDefined = forbidden >= 0 || definition(module, failure.conjunct);
-  const reads = isDefined ? readsOf(module, variables, [failure]) : null;
-  return reads && causalStory({ row, words: "false: " + failure.conjunct, reads,
-    writes: writesOf(rows, forbidden >= 0 || reads.some((read) => read.ofStep) ? row - 1 : row), fromStart: first === 0, first,
+/** The steps that explain the run's failure; see causalStory. */
+function storyOfRun({ failure, rows, first, loop }) {
+  return !failure || loop ? null : causalStory({ row: failure.step - first, words: "false: " + failure.conjunct, causes: failure.causes, first,
     sendsOf: (at) => rows[at].from.map((from) => from - first) });
 }
 
@@ -77,7 +48,7 @@ function Run({ view, sources, send }) {
   const drawn = useMemo(() => {
     const nodes = sources.topology && sources.topology.nodes.length <= MOST_LANES ? sources.topology.nodes : null;
     const failures = new Set(view.trace ? view.trace.failures.map((failure) => failure.id) : []);
-    return { ...runView({ ...run, nodes }), story: storyOfRun(view, sources.module),
+    return { ...runView({ ...run, nodes }), story: storyOfRun(run),
       landmarks: run.rows.flatMap((row, i) => row.forbidden || failures.has(row.id) ? [i] : []) };
   }, [run]);
   const onKeyDown = (e) => {

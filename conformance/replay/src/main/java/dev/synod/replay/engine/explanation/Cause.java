@@ -6,7 +6,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What lies behind a false guard.
+ * What lies behind a false conjunct of an action or a property. The terminal, JSON, JUnit and the pages all show this.
  *
  * @param rule  the name and the comment of the definition that the guard comes from; empty if it has no comment
  * @param facts the parts of the state that decide it
@@ -16,7 +16,16 @@ public record Cause(String rule, List<Fact> facts) {
     /** Says nothing. */
     public static final Cause NONE = new Cause("", List.of());
 
-    /** A value in the state, and the event since which it holds; null if none is known. */
-    public record Fact(String text, @Nullable TraceEvent since) {
+    /**
+     * A value in the state.
+     *
+     * @param since   the event since which it holds; null if none is known
+     * @param isLocal whether it is a variable's entry for the node of that event
+     */
+    public record Fact(String text, @Nullable Origin since, boolean isLocal) {
+    }
+
+    /** An event and its place. The log is empty for a trace, whose lines show the numbers of their events. */
+    public record Origin(TraceEvent event, String log, long line) {
     }
 }

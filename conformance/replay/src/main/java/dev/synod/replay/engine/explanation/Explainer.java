@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -246,8 +247,10 @@ public final class Explainer {
      * Explains why a property is violated: the first conjunct that is false.
      *
      * @param explanations how many states may be the last one of the trace
+     * @param found        receives that conjunct, and the state that it reads
      */
-    public Violation violation(Property judged, PropertyTracker.Witness witness, int explanations) {
+    public Violation violation(Property judged, PropertyTracker.Witness witness, int explanations,
+            BiConsumer<Diagnosis.Guard, State> found) {
         Diagnosis diagnosis = new Diagnosis(tool, new StateDifferences(specification, true));
         Property.Part part = witness.part();
         boolean step = part.when() == TemporalFormula.When.STEP;
@@ -271,6 +274,9 @@ public final class Explainer {
             }
         } finally {
             tool.watch().unlimited();
+        }
+        if (described.guard() != null) {
+            found.accept(described.guard(), state);
         }
         List<String> reads = part.reads().stream().map(v -> v.name()).toList();
         return new Violation(judged.name(), part.when().toString(), specification.location(judged.definition()),

@@ -2,18 +2,25 @@ package dev.synod.replay.engine.explanation;
 
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
+import dev.synod.engine.Variable;
 import dev.synod.engine.model.DecidingReads;
 import dev.synod.engine.model.Diagnosis;
 import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.StateRead;
+import dev.synod.engine.value.Atom;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.analysis.ModuleComments;
 import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Level;
 import dev.synod.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -39,14 +46,26 @@ public final class GuardCauses {
         List<Cause.Fact> facts = new ArrayList<>();
         evaluator.watch().limit(NANOSECONDS);
         try {
-            for (StateRead read : DecidingReads.of(evaluator, guard.formula(), state)) {
+            boolean isEffect = guard.formula().expr().level() == Level.ACTION;
+            for (StateRead found : DecidingReads.of(evaluator, guard, state)) {
                 evaluator.watch().checkTime();
+                // If a node's set never had an element, the event that made the set is the one that left it out.
+                boolean isUndated = isEffect && origin(found, state, changes) == null;
+                StateRead read = isUndated ? new StateRead(found.variable(), found.keys(), null) : found;
                 Value whole = state.get(read.variable());
-                TraceEvent since = changes.origin(read, state).orElse(null);
+                Value part = read.in(whole);
+                Cause.Origin since = origin(read, state, changes);
+                // An effect such as x' = x \cup S only carries x over, so the last change of x is not to blame.
+                boolean isCarried = read.keys().isEmpty()
+                        && (part instanceof SetValue || part instanceof FunctionValue);
                 // That a function without entries lacks one says nothing.
-                if (since != null || read.keys().isEmpty() || !whole.equals(TupleValue.EMPTY)) {
-                    facts.add(new Cause.Fact(read.describe(whole), since));
+                boolean isTrivial = !read.keys().isEmpty() && whole.equals(TupleValue.EMPTY);
+                if (isEffect ? since != null && !isCarried : since != null || !isTrivial) {
+                    facts.add(new Cause.Fact(read.describe(whole), since, since != null && isAt(read, since.event())));
                 }
+            }
+            if (facts.isEmpty() && !isEffect) {
+                facts.addAll(losses(evaluator, guard, state, changes));
             }
         } catch (RuntimeException e) {
             if (!Evaluation.isEvaluationError(e)) {
@@ -56,6 +75,34 @@ public final class GuardCauses {
             evaluator.watch().unlimited();
         }
         // Those with an event come first, since they lead further.
-        return facts.stream().sorted(Comparator.comparing(fact -> fact.since() == null)).limit(MOST_FACTS).toList();
+        return facts.stream().distinct().sorted(Comparator.comparing(fact -> fact.since() == null))
+                .limit(MOST_FACTS).toList();
+    }
+
+    private static Cause.@Nullable Origin origin(StateRead read, State state, RecentChanges changes) {
+        Value now = read.in(state.get(read.variable()));
+        return changes.lastAfter(read.variable(), state, old -> !Objects.equals(now, read.in(old))).orElse(null);
+    }
+
+    private static boolean isAt(StateRead read, TraceEvent event) {
+        return read.keys().stream().limit(1).map(key -> key instanceof Atom name ? name.text() : key.toString())
+                .anyMatch(event.node()::equals);
+    }
+
+    /** A search that finds no element reads none. So this looks for variables with whose old value it succeeds. */
+    private static List<Cause.Fact> losses(Evaluator evaluator, Diagnosis.Guard guard, State state,
+            RecentChanges changes) {
+        Diagnosis diagnosis = new Diagnosis(evaluator, Diagnosis.Wording.PLAIN);
+        Predicate<State> holds = tried -> Boolean.TRUE.equals(
+                diagnosis.truth(guard.formula().expr(), guard.formula().context(), tried, guard.next()));
+        List<Cause.Fact> facts = new ArrayList<>();
+        for (Variable variable : holds.test(state) ? List.<Variable>of() : evaluator.engine().variables()) {
+            changes.lastAfter(variable, state, old -> {
+                Value[] values = state.toArray();
+                values[variable.index()] = old;
+                return !evaluator.watch().isLate() && holds.test(new State(values));
+            }).ifPresent(since -> facts.add(new Cause.Fact(variable.name() + " makes it false", since, false)));
+        }
+        return facts;
     }
 }

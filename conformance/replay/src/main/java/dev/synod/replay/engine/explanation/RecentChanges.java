@@ -2,17 +2,15 @@ package dev.synod.replay.engine.explanation;
 
 import dev.synod.engine.State;
 import dev.synod.engine.Variable;
-import dev.synod.engine.model.StateRead;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.LargeFunction;
 import dev.synod.engine.value.MapValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
-import dev.synod.trace.TraceEvent;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +27,7 @@ public final class RecentChanges {
     private static final int FEW = 16;
 
     /** The lists are immutable, so that the searches for an order of merged logs share them. */
-    private record Change(TraceEvent event, Value before, @Nullable Change earlier, int count) {
+    private record Change(Cause.Origin event, Value before, @Nullable Change earlier, int count) {
     }
 
     private final List<Variable> variables;
@@ -53,7 +51,7 @@ public final class RecentChanges {
 
     /** Notes an event, with the states that explain the trace before and after it; null for several. */
     @SuppressWarnings("ReferenceEquality")
-    public void add(TraceEvent event, @Nullable State before, @Nullable State after) {
+    public void add(Cause.Origin event, @Nullable State before, @Nullable State after) {
         if (before == null || after == null || before != state && !before.equals(state)) {
             Arrays.fill(latest, null);
         }
@@ -92,11 +90,16 @@ public final class RecentChanges {
         return false;
     }
 
-    /** Returns the event since which a part of a state has had its value; empty if none is known. */
-    public Optional<TraceEvent> origin(StateRead read, State now) {
-        Value value = read.in(now.get(read.variable()));
-        Change change = now.equals(state) ? latest[variables.indexOf(read.variable())] : null;
-        while (change != null && Objects.equals(value, read.in(change.before()))) {
+    /** Returns whether the last event led to this very state, and not only to an equal one. */
+    @SuppressWarnings("ReferenceEquality")
+    public boolean endsIn(State other) {
+        return state == other;
+    }
+
+    /** Returns the last event before which a variable's value passed a test; empty if none is known. */
+    Optional<Cause.Origin> lastAfter(Variable variable, State now, Predicate<Value> test) {
+        Change change = now.equals(state) ? latest[variables.indexOf(variable)] : null;
+        while (change != null && !test.test(change.before())) {
             change = change.earlier();
         }
         return Optional.ofNullable(change).map(Change::event);

@@ -201,6 +201,15 @@ public final class PropertyTracker {
         }
     }
 
+    boolean isFirstViolatedAt(TraceEvent event, State state) {
+        for (Witness witness : current.get(state).witnesses) {
+            if (witness != null && witness.event() != null && witness.event().n() == event.n()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Ends an event: the states before it are forgotten. */
     public void advance() {
         current = next;

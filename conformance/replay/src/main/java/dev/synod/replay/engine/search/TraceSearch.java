@@ -204,6 +204,11 @@ public final class TraceSearch {
                 : known.histories.judged(known.states.states(), known.lost == null ? null : known.lost.text());
     }
 
+    /** Returns whether the last event is the first to violate some property on the way to one of the states. */
+    public boolean isFirstViolation(TraceEvent event, State state) {
+        return !assignment.properties().isEmpty() && known.histories.isFirstViolatedAt(event, state);
+    }
+
     /** Returns the variables in which the states differ; if there are none, those that the trace does not log. */
     public List<String> toBlame() {
         List<String> differing = differing(known.states);

@@ -1,0 +1,68 @@
+package dev.synod.step;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.model.Diagnosis.Guard;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.Obstacle;
+import dev.synod.replay.engine.explanation.Cause;
+import dev.synod.replay.engine.explanation.GuardCauses;
+import dev.synod.replay.engine.explanation.RecentChanges;
+import dev.synod.replay.validated.TraceJson;
+import dev.synod.trace.TraceEvent;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Asks {@link GuardCauses} about a run of the stepper, whose steps need not be the events of a trace. */
+@NullMarked
+final class RunCause {
+    private RunCause() {
+    }
+
+    /** Explains the current step if it is forbidden, or else the first that is, or else a violated invariant. */
+    static Optional<ObjectNode> of(Cursor cursor, List<RunTree.Node> drawn) {
+        Evaluator evaluator = cursor.subject.specification().evaluator();
+        boolean isCurrent = !cursor.node.isRoot() && cursor.node.move().forbidden() != null;
+        for (RunTree.Node node : isCurrent ? List.of(cursor.node) : drawn) {
+            Obstacle obstacle = node.move().forbidden();
+            if (obstacle != null) {
+                return Optional.ofNullable(obstacle.cause().guard())
+                        .map(guard -> causes(evaluator, guard, node.parent())
+                                .put("step", node.depth).put("conjunct", obstacle.cause().text()));
+            }
+        }
+        OpenedTrace trace = cursor.subject.trace();
+        Engine engine = evaluator.engine();
+        for (Failure failure : trace == null ? List.<Failure>of() : trace.failures()) {
+            if (engine.spec().names().containsKey(failure.property()) && drawn.contains(failure.node())) {
+                Item invariant = new Item(Model.formula(engine, failure.property()), engine.top());
+                return Optional.of(causes(evaluator, new Guard(invariant, engine.unknown()), failure.node())
+                        .put("step", failure.node().depth).put("conjunct", failure.property()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static ObjectNode causes(Evaluator evaluator, Guard guard, RunTree.Node last) {
+        RecentChanges changes = new RecentChanges(evaluator.engine().variables());
+        State state = null;
+        for (RunTree.Node node : last.path()) {
+            state = known(node.position());
+            if (node.depth > 0) {
+                TraceEvent step = new TraceEvent(node.depth, TraceEvent.NOBODY, null, null, null, Map.of());
+                changes.add(new Cause.Origin(step, "", 0), known(node.before()), state);
+            }
+        }
+        return TraceJson.of(GuardCauses.of(evaluator, guard, state, changes), "");
+    }
+
+    private static @Nullable State known(@Nullable Position position) {
+        return position != null && position.unknown().isEmpty() ? position.state() : null;
+    }
+}
