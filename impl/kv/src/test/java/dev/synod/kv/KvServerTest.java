@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -86,7 +85,7 @@ class KvServerTest {
             CompletableFuture<Result> waiting = old.execute("x", 1, Operation.put("a", "1"), PATIENCE.toMillis());
             new KvClient(server.places().stream().filter(place -> !place.equals(Leader.place(server, old))).toList(), PATIENCE)
                     .put("a", "2");
-            server.nodes().forEach(n -> n.node().cut(Set.of()));
+            Leader.reconnect(server);
             assertThatThrownBy(waiting::get).hasCauseInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("does not lead any longer");
             assertThat(new KvClient(server.places(), PATIENCE).get("a")).contains("2");
@@ -108,7 +107,7 @@ class KvServerTest {
             leader.execute("x", 1, Operation.put("a", "2"), PATIENCE.toMillis());
             assertThat(leader.proposed()).as("another operation is another matter").isEqualTo(2);
             // Whoever waits does so for the first proposal, and not in vain: it is decided, or given up.
-            server.nodes().forEach(n -> n.node().cut(Set.of()));
+            Leader.reconnect(server);
             assertThat(again.exceptionally(e -> null).join()).isIn(null, new Result(true, "0"));
         }
     }
@@ -186,7 +185,7 @@ class KvServerTest {
                 assertThat(client.send(HttpRequest.newBuilder(status).build(), BodyHandlers.ofString()).body())
                         .contains("\"leads\":true");
                 assertThat(waiting).noneMatch(CompletableFuture::isDone);
-                server.nodes().forEach(n -> n.node().cut(Set.of()));
+                Leader.reconnect(server);
                 for (CompletableFuture<HttpResponse<String>> one : waiting) {
                     // The others may have elected another leader meanwhile: then nobody knows.
                     assertThat(one.get().statusCode()).isIn(200, 504);

@@ -74,17 +74,30 @@ final class Leader {
         }
     }
 
-    /** Cuts the node that leads off from the others, which hear nothing of it, and returns it: nobody can depose it now. */
+    /** Cuts the node that leads off from the others, and stops its timer, so that it leads until {@link #reconnect}. */
     static StoreNode cutOff(KvServer server) throws InterruptedException {
         while (true) {
             StoreNode leader = of(server);
             server.nodes().forEach(node -> node.node().cut(node == leader ? server.nodes().stream().filter(n -> n != leader)
                     .map(n -> n.node().self()).collect(Collectors.toSet()) : Set.<NodeId>of(leader.node().self())));
+            wakeAfter(leader, Integer.MAX_VALUE);
             // What was under way before the cut is received before this is asked.
             if (leader.node().submit(turn -> turn.state().status()).join() == Status.LEADER) {
                 return leader;
             }
-            server.nodes().forEach(node -> node.node().cut(Set.of()));
+            reconnect(server);
         }
+    }
+
+    static void reconnect(KvServer server) {
+        server.nodes().forEach(node -> node.node().cut(Set.of()));
+        server.nodes().forEach(node -> wakeAfter(node, 1));
+    }
+
+    private static void wakeAfter(StoreNode node, long ticks) {
+        node.node().submit(turn -> {
+            turn.wakeAfter(ticks);
+            return null;
+        }).join();
     }
 }

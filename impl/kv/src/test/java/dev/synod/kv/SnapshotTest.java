@@ -126,7 +126,7 @@ class SnapshotTest {
             assertThat(e).hasMessageContaining("does not lead any longer");
             return false;
         } finally {
-            server.nodes().forEach(n -> n.node().cut(Set.of()));
+            Leader.reconnect(server);
         }
     }
 

@@ -3,88 +3,85 @@ package dev.synod.junit.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.algorithms.paxos.multipaxos.MultiPaxos.Replica;
-import dev.synod.algorithms.paxos.multipaxos.MultiPaxos.Vote;
 import dev.synod.algorithms.paxos.multipaxos.MultiPaxosProvider;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.source.SpecFolders;
+import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
-import dev.synod.runtime.trace.StepEvent;
+import dev.synod.runtime.trace.EventSink;
+import dev.synod.runtime.values.NodeId;
 import dev.synod.trace.Tracer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Synod's own Multi-Paxos, with its snapshots and catching up, obeys the rules for any Paxos until a disk is lost. */
-@Tag("sweep")
+/** Synod's own Multi-Paxos, with its snapshots and catching up, passes the tests that a user's Paxos gets. */
 class BundledMultiPaxosTest {
     @TempDir
     Path folder;
 
-    /** Logs how each step changes a replica. */
-    private static final class Steps {
-        private final Tracer tracer;
-        private boolean lostDisk;
+    private static SimulationTest<Record> cluster(int size) {
+        var ensemble = Ensemble.of(new MultiPaxosProvider(), size, Map.of("clients", "0"));
+        List<String> nodes = ensemble.nodes().stream().map(NodeId::name).toList();
+        var trace = Tracer.of("any-paxos/PaxosWithClients").constant("Node", new TreeSet<>(nodes))
+                .constant("FirstSlot", 1);
+        return SimulationTest.<Record>of(trace, nodes, host -> new MultiPaxosNode(ensemble, host)).typicalFaults()
+                .duration(Duration.ofSeconds(1)).requestsEvery(Duration.ofMillis(80)).unseen("PromiseSlot");
+    }
 
-        Steps(Tracer tracer) {
-            this.tracer = tracer;
-        }
-
-        void log(StepEvent<? extends Replica> event) {
-            lostDisk |= event.action().equals("Forget");
-            if (lostDisk) {
-                return;
-            }
-            Replica before = event.before();
-            Replica after = event.after();
-            String node = event.node().name();
-            if (after.maxBal() != before.maxBal() && !event.action().equals("ReceiveAccept")) {
-                step("Promise", node).arg("b", after.maxBal()).log();
-            }
-            for (Vote vote : after.votes()) {
-                if (!before.votes().contains(vote)) {
-                    vote(node, vote, !event.action().equals("ReceiveAccept"));
-                }
-            }
-            switch (event.action()) {
-                case "Apply" -> step("Apply", node).arg("s", after.applied())
-                        .arg("v", String.valueOf(after.decision(after.applied()).cmd())).log();
-                case "InstallSnapshot" -> step("Install", node).arg("s", after.applied()).log();
-                case "Crash" -> restart(node, after);
-                default -> { }
-            }
-        }
-
-        private void vote(String node, Vote vote, boolean leads) {
-            String value = String.valueOf(vote.cmd());
-            if (leads) {
-                tracer.step("Propose").at(node).arg("b", vote.bal()).arg("s", vote.slot()).arg("v", value).log();
-            }
-            step("Accept", node).arg("b", vote.bal()).arg("s", vote.slot()).arg("v", value).log();
-        }
-
-        private void restart(String node, Replica replica) {
-            Map<Integer, Object> disk = new TreeMap<>();
-            // The votes of a slot are in the order of their ballots.
-            replica.votes().forEach(vote -> disk.put(vote.slot(), List.of(vote.bal(), String.valueOf(vote.cmd()))));
-            step("Restart", node).arg("b", replica.maxBal()).arg("s", replica.applied()).log();
-            step("Recover", node).arg("disk", disk).log();
-        }
-
-        private Tracer.Step step(String action, String node) {
-            return tracer.step(action).at(node).arg("a", node);
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void aHealthyMajorityServesItsClients(int size) {
+        try (var test = cluster(size)) {
+            test.progress().check(1, 40);
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"healthy(p1,p2)@1000+1000 deaf(p3)", "healthy(p1,p3)@1000+1000 deaf(p2)",
+        "healthy(p2,p3)@1000+1000 deaf(p1)"})
+    void aDeafLeaderGivesWayThoughNoRequestReachesIt(String faults) {
+        try (var test = cluster(3)) {
+            test.progress().check("seed=1 end=1000 " + faults + "@1000+1000");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 2000, 2000", "5, 100, 150", "5, 500, 600"})
+    void itDoesSoWithLatenciesFarAboveTheFirstTimeOut(int size, int least, int most) {
+        ProgressOptions slow = ProgressOptions.DEFAULT.latency(Duration.ofMillis(least), Duration.ofMillis(most))
+                .patience(Duration.ofMillis(200L * most));
+        try (var test = cluster(size)) {
+            assertThat(test.progress(slow).search(1, 5).finding()).isEmpty();
+        }
+    }
+
+    private static EventSink<Replica> untilADiskIsLost(Tracer tracer) {
+        Set<String> actions = new HashSet<>();
+        return event -> {
+            actions.add(event.action());
+            if (!actions.contains("Forget")) {
+                String node = event.node().name();
+                new MultiPaxosSteps(node, action -> tracer.step(action).at(node))
+                        .log(event.action(), event.before(), event.after());
+            }
+        };
+    }
+
+    @Tag("sweep")
     @Test
     void itsRunsConform() {
         Set<String> taken = new HashSet<>();
@@ -96,7 +93,7 @@ class BundledMultiPaxosTest {
                 try (Tracer tracer = Tracer.of("any-paxos/AnyPaxos").constant("Node", nodes).constant("FirstSlot", 1)
                         .to(file)) {
                     Simulation.of(new MultiPaxosProvider()).nodes(size).policy(seed % 4 < 2 ? "stable" : "restless")
-                            .faults(FaultPlan.ALL).seed(seed).steps(3_000).run(new Steps(tracer)::log);
+                            .faults(FaultPlan.ALL).seed(seed).steps(3_000).run(untilADiskIsLost(tracer));
                 }
                 ReplayResult result = replayer.replay(file);
                 assertThat(result.exitCode()).as("seed %d: %s", seed, result.verdict()).isZero();

@@ -18,15 +18,20 @@ import dev.synod.runtime.Policy;
 import dev.synod.runtime.Turn;
 import dev.synod.runtime.values.NodeId;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A leader stays as long as it is heard of: it says now and then that it is there, and asks again for the votes that it
  * waits for. A follower that hears of no leader for a random time becomes a candidate, above all ballots that it has heard
- * of; a candidate that fails waits for a random time from a span twice as long. A node that is behind asks whoever it has
+ * of; so does a candidate that fails, and a leader that gets no votes. Each then waits longer: see {@link LeaderTimeout}.
+ * A node that is behind asks whoever it has
  * last heard of as a leader for what it lacks, and if there is no answer the others, in pages that double as long as they are
  * answered; where a snapshot has taken the place of that, it gets the snapshot.
+ *
+ * <p>While nothing is proposed, followers keep asking the leader for the next slot. So an idle leader also notices that it is deaf.
  *
  * <p>A node that is recovering must lead a ballot before it can vote, and replaces the leader by that. So it first catches up,
  * and if not all others answer it waits for longer and longer, since each attempt interrupts them.
@@ -39,12 +44,15 @@ final class StableLeader implements Policy<Replica> {
 
     /** Ticks between two looks at what is to be done. */
     private static final int BEAT = 16;
-    /** Beats without a sign of a leader, at least, before a follower becomes a candidate. */
-    private static final int PATIENCE = 4;
-    /** Doublings of the patience after failures, at most. */
-    private static final int MOST_FAILURES = 4;
-    /** The same for a node that is recovering. */
-    private static final int MOST_ATTEMPTS = 5;
+    /** Beats that a leader waits for votes, beyond twice its time-out: a vote has to be written to a disk. */
+    private static final int GRACE = 16;
+    /** Beats between two questions of a node without a leader to all others. */
+    private static final int PROBE_BEATS = 16;
+    /** The same for a follower's questions to an idle leader. */
+    private static final int IDLE_BEATS = 4;
+    /** Doublings of a recovering node's pause, at most; and at most if a promise shows that the pause was long enough. */
+    private static final int MOST_ATTEMPTS = 8;
+    private static final int MOST_ANSWERED_ATTEMPTS = 4;
     /** Slots in the first page that is asked for. */
     private static final int AT_ONCE = 16;
     /** Proposals urged at once. */
@@ -70,7 +78,16 @@ final class StableLeader implements Policy<Replica> {
     private final Map<String, Integer> issued = new HashMap<>();
     private int highest = MultiPaxos.NO_BALLOT;
     private int silence;
-    private int failures;
+    private final LeaderTimeout timeout = new LeaderTimeout();
+    /** The last ballot whose leader this node has heard. */
+    private int followed = Integer.MIN_VALUE;
+    /** As leader: the slot that is being timed, since which beat, and how long the one before took. */
+    private int timedSlot;
+    private int timedSince;
+    private int roundTrip;
+    /** As leader: who has asked since a majority last had. As follower: the beats since the last proposal. */
+    private final Set<NodeId> askers = new HashSet<>();
+    private int idle;
     private int patience;
     /** Who may know more than this node, and how much at least. */
     private NodeId ahead;
@@ -85,7 +102,7 @@ final class StableLeader implements Policy<Replica> {
     private int beats;
     /** While recovering: how often it has tried to lead, and how many beats are left until it tries again. */
     private int attempts;
-    private int rest = PATIENCE;
+    private int rest = LeaderTimeout.SHORTEST;
     /** As leader: what was proposed for slots below this one was so a beat ago; the votes for the rest may be under way. */
     private int urgent;
     /** The beat in which it asks again for votes, how long it waited for that, and the first slot that it asked about. */
@@ -116,12 +133,13 @@ final class StableLeader implements Policy<Replica> {
 
     private void waitAnew(Turn<Replica> turn) {
         silence = 0;
-        patience = turn.chance().between(PATIENCE, (PATIENCE << Math.min(failures, MOST_FAILURES)) + PATIENCE);
+        patience = turn.chance().between(timeout.beats(), 2 * timeout.beats());
     }
 
     @Override
     public void received(Turn<Replica> turn, Record message) {
         if (message instanceof Promise m) {
+            attempts = Math.min(attempts, MOST_ANSWERED_ATTEMPTS);
             know(m.applied(), m.node());
             if (!(restless && turn.chance().oneIn(4)) && !leads(turn) && turn.state().applied() < m.applied()) {
                 overdue = Math.max(overdue, m.applied());
@@ -142,6 +160,7 @@ final class StableLeader implements Policy<Replica> {
             caughtUp(turn);
             ask(turn);
         } else if (message instanceof Accept m) {
+            idle = m.bal() == turn.state().maxBal() ? 0 : idle;
             heardOf(turn, m.bal());
             know(m.slot() - 1, machine.owner(m.bal()));
         } else if (message instanceof Heartbeat m) {
@@ -150,14 +169,19 @@ final class StableLeader implements Policy<Replica> {
         } else if (message instanceof Prepare m) {
             // Who would like to lead does not lead yet: of two that outbid each other each waits longer and longer.
             highest = Math.max(highest, m.bal());
-            waitAnew(turn);
+            if (m.bal() == turn.state().maxBal()) {
+                waitAnew(turn);
+            }
             know(m.from() - 1, machine.owner(m.bal()));
         } else if (message instanceof Nack m) {
             highest = Math.max(highest, m.higher());
-            failures++;
             waitAnew(turn);
         } else if (message instanceof Ask m) {
             answer(turn, m);
+            askers.add(m.node());
+            if (isLeaderless(turn.state()) && timeout.resetFor(m.node())) {
+                waitAnew(turn);
+            }
         }
     }
 
@@ -189,6 +213,10 @@ final class StableLeader implements Policy<Replica> {
             return false;
         }
         urgent = 0;
+        roundTrip = silence;
+        timedSlot = turn.state().next();
+        timedSince = beats;
+        silence = 0;
         lead(turn);
         return true;
     }
@@ -196,7 +224,7 @@ final class StableLeader implements Policy<Replica> {
     private void heardOf(Turn<Replica> turn, int bal) {
         highest = Math.max(highest, bal);
         if (bal == turn.state().maxBal()) {
-            failures = 0;
+            followed = bal;
             waitAnew(turn);
         }
     }
@@ -204,7 +232,8 @@ final class StableLeader implements Policy<Replica> {
     private void know(int slot, NodeId who) {
         if (slot >= known) {
             known = slot;
-            ahead = who;
+            // While a question is open the others are asked in turn: the leader may be unable to hear this node.
+            ahead = asked == 0 ? who : ahead;
         }
     }
 
@@ -243,14 +272,19 @@ final class StableLeader implements Policy<Replica> {
         if (!turn.take("BecomeLeader") && --rest <= 0 && turn.state().applied() >= overdue) {
             turn.takeFirst("Prepare", t -> ballot(t.arguments()) > highest);
             attempts = Math.min(attempts + 1, MOST_ATTEMPTS);
-            rest = turn.chance().between(PATIENCE, PATIENCE << attempts);
+            rest = turn.chance().between(LeaderTimeout.SHORTEST, LeaderTimeout.SHORTEST << attempts);
         }
     }
 
     private void beat(Turn<Replica> turn) {
         switch (turn.state().status()) {
             case LEADER -> {
-                if (restless && turn.chance().oneIn(16)) {
+                timeVotes(turn.state());
+                if (silence > GRACE + 2 * timeout.beats()) {
+                    // Its heartbeats would keep the others from leading. As a candidate it waits longer than they do.
+                    timeout.expired(silence);
+                    startBallot(turn);
+                } else if (restless && turn.chance().oneIn(16)) {
                     startBallot(turn);
                 } else {
                     lead(turn);
@@ -260,17 +294,52 @@ final class StableLeader implements Policy<Replica> {
                 leads(turn);
                 silence++;
                 if (silence > patience && turn.state().status() == Status.CANDIDATE) {
-                    failures++;
+                    timeout.expired(0);
                     turn.takeFirst("Prepare", t -> ballot(t.arguments()) > highest);
                     waitAnew(turn);
                 }
             }
             case FOLLOWER -> {
+                if (!isLeaderless(turn.state())) {
+                    timeout.ledBy(followed, silence);
+                    if (++idle % IDLE_BEATS == 0) {
+                        turn.take("SendAsk", machine.owner(followed), turn.state().applied() + 1);
+                    }
+                }
                 silence++;
-                if (silence > patience || restless && turn.chance().oneIn(64)) {
+                if (silence > patience) {
+                    timeout.expired(0);
+                    startBallot(turn);
+                } else if (restless && turn.chance().oneIn(64)) {
                     startBallot(turn);
                 }
             }
+        }
+        if (isLeaderless(turn.state()) && silence > 0 && silence % PROBE_BEATS == 0) {
+            // Unlike a Prepare, a question shows that a cut has healed without interrupting an election.
+            machine.others().forEach(other -> turn.take("SendAsk", other, turn.state().applied() + 1));
+        }
+    }
+
+    private boolean isLeaderless(Replica p) {
+        return p.status() != Status.LEADER && followed != p.maxBal();
+    }
+
+    /** Times one proposal after another. The gaps between decisions would hide the delay if proposals overlap. */
+    private void timeVotes(Replica p) {
+        if (!p.polls().containsKey(timedSlot)) {
+            if (timedSlot < p.next()) {
+                roundTrip = beats - timedSince;
+            }
+            timedSlot = p.next();
+            timedSince = beats;
+        }
+        timeout.ledBy(p.maxBal(), Math.max(roundTrip, silence));
+        silence++;
+        askers.add(machine.self());
+        if (p.polls().isEmpty() && machine.isMajority(askers)) {
+            silence = 0;
+            askers.clear();
         }
     }
 
@@ -300,7 +369,9 @@ final class StableLeader implements Policy<Replica> {
                 break;
             }
             Vote v = turn.state().vote(slot);
-            if (v != null && !turn.take("Decide", v) && urges) {
+            if (v != null && turn.take("Decide", v)) {
+                silence = 0;
+            } else if (v != null && urges) {
                 turn.take("SendAccept", v);
             }
         }
@@ -312,6 +383,7 @@ final class StableLeader implements Policy<Replica> {
     private void decide(Turn<Replica> turn, int slot) {
         Vote v = turn.state().vote(slot);
         if (v != null && turn.take("Decide", v)) {
+            silence = 0;
             apply(turn);
             propose(turn);
         }

@@ -1,0 +1,113 @@
+package dev.synod.algorithms.paxos.multipaxos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.runtime.simulation.FaultPlan;
+import dev.synod.runtime.simulation.Simulation;
+import dev.synod.runtime.system.Chance;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How long the log pauses, in ticks. The store has 200 ticks a second. */
+@NullMarked
+@Tag("sweep")
+class StableLeaderTest {
+    private static void pausesLessThan(long limit, int size, ToLongFunction<LinkedReplicas> scenario) {
+        for (int seed = 1; seed <= 5; seed++) {
+            LinkedReplicas cluster = new LinkedReplicas(size, seed);
+            cluster.run(400);
+            assertThat(scenario.applyAsLong(cluster)).as("seed %d", seed).isLessThan(limit);
+        }
+    }
+
+    private static long takeover(LinkedReplicas cluster) {
+        int leader = cluster.leader();
+        cluster.connect((from, to) -> from != leader && to != leader);
+        return cluster.untilNewCommand(10_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void aDeafLeaderGivesWay(int size) {
+        pausesLessThan(700, size, cluster -> {
+            int leader = cluster.leader();
+            cluster.connect((from, to) -> to != leader);
+            return cluster.untilNewCommand(10_000);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void aTakeoverIsAsQuickAfterASlowPeriodAsBefore(int size) {
+        pausesLessThan(200, size, StableLeaderTest::takeover);
+        pausesLessThan(200, size, cluster -> {
+            cluster.delay(2_000, 2_000);
+            cluster.run(40_000);
+            cluster.delay(1, 4);
+            cluster.run(20_000);
+            return takeover(cluster);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void aLongOutageLeavesNoLongTimeOut(int size) {
+        pausesLessThan(600, size, cluster -> {
+            cluster.connect((from, to) -> false);
+            cluster.run(30_000);
+            cluster.connect((from, to) -> true);
+            return cluster.untilNewCommand(10_000);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 4, 100", "5, 4, 300", "3, 2000, 10", "5, 200, 20", "5, 2000, 5"})
+    void aConnectedMajorityGoesOnWhateverTheOtherLinksDo(int size, int delay, int seeds) {
+        int majority = size / 2 + 1;
+        long limit = 2_000 + 100L * delay;
+        for (int seed = 1; seed <= seeds; seed++) {
+            LinkedReplicas cluster = new LinkedReplicas(size, seed);
+            cluster.run(400);
+            int links = new Chance(seed).split("links").below(1 << size * size);
+            cluster.connect((from, to) -> Math.max(from, to) < majority || (links >> (from * size + to) & 1) == 1);
+            cluster.delay(delay * 3 / 4, delay);
+            int slot = cluster.longestLog() + 5;
+
+            long ticks = cluster.until(() -> IntStream.range(0, majority).allMatch(p -> cluster.applied(p) >= slot),
+                    limit);
+
+            assertThat(ticks).as("seed %d", seed).isLessThan(limit);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 5})
+    void aBusyLeaderStays(int size) {
+        LinkedReplicas cluster = new LinkedReplicas(size, 1);
+        cluster.run(400);
+        int ballot = cluster.ballot();
+
+        cluster.run(5_000);
+
+        assertThat(cluster.ballot()).isEqualTo(ballot);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 5})
+    void anIdleLeaderStays(int size) {
+        Simulation.of(new MultiPaxosProvider()).nodes(size).policy("stable").option("clients", "0").steps(5_000)
+                .forEachSeed(3, result -> assertThat(result.actions().get("BecomeLeader")).isOne());
+    }
+
+    @Test
+    void aDuelOnSlowLinksEnds() {
+        Simulation.of(new MultiPaxosProvider()).nodes(5).policy("stable").faults(FaultPlan.parse("delay=100..150"))
+                .steps(5_000).forEachSeed(30, result -> assertThat(result.actions().get("Decide")).isPositive());
+    }
+}
