@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * An algorithm as the runtimes find it: through {@link java.util.ServiceLoader}, by name.
@@ -215,6 +216,19 @@ public interface AlgorithmProvider<S extends Record, M> {
      */
     default boolean done(Collection<S> states) {
         return false;
+    }
+
+    /**
+     * Returns what the audit requires of the loyal nodes that stay up, besides {@link #done}; empty for a service, which is never
+     * done. Override it if the goal depends on the nodes' roles. By default it is {@code done}, if the provider overrides that.
+     */
+    default Optional<Predicate<Map<NodeId, S>>> goal(List<NodeId> nodes, Options options) {
+        try {
+            boolean stated = getClass().getMethod("done", Collection.class).getDeclaringClass() != AlgorithmProvider.class;
+            return stated ? Optional.of(states -> done(states.values())) : Optional.empty();
+        } catch (NoSuchMethodException e) {
+            throw new AssertionError(e);
+        }
     }
 
     /**

@@ -261,6 +261,11 @@ public final class Variant<S extends Record, M> implements AlgorithmProvider<S, 
     }
 
     @Override
+    public Optional<Predicate<Map<NodeId, S>>> goal(List<NodeId> nodes, Options options) {
+        return original.goal(nodes, options);
+    }
+
+    @Override
     public Set<String> optional() {
         return original.optional();
     }

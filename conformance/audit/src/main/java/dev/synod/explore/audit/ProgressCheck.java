@@ -4,7 +4,6 @@ import dev.synod.explore.Schedule;
 import dev.synod.explore.audit.ProgressRun.Outcome;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Ensemble;
-import dev.synod.runtime.Machine;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.simulation.SimulationResult;
@@ -13,9 +12,7 @@ import dev.synod.runtime.values.NodeId;
 import dev.synod.tlc.Words;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
-import java.util.AbstractCollection;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,7 +21,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -77,6 +74,7 @@ final class ProgressCheck {
     /** The report of a run without progress, for each policy that has one. */
     private final Map<String, String> stuck = new LinkedHashMap<>();
     private final Set<String> reached = new LinkedHashSet<>();
+    private final List<String> untested = new ArrayList<>();
     private int runs;
     private long spent;
     private int mostDown;
@@ -101,6 +99,12 @@ final class ProgressCheck {
         List<Instance> instances = instances();
         for (Goal goal : Goal.values()) {
             List<Instance> fitting = instances.stream().filter(instance -> fits(goal, instance)).toList();
+            // A service may override done() to return false. Its properties then decide, and the verdict says so.
+            if (goal == Goal.DONE && !fitting.isEmpty() && !properties.isEmpty()
+                    && fitting.stream().noneMatch(instance -> endsWithoutFaults(instance, seed))) {
+                untested.add("done(), which is true in no run");
+                continue;
+            }
             for (Instance instance : fitting) {
                 // The policies without progress here. Another setting may need another policy.
                 int failing = 0;
@@ -123,7 +127,8 @@ final class ProgressCheck {
 
     private void passed(List<Instance> instances, List<String> policies, Findings findings) {
         reached.addAll(properties.served());
-        String unchecked = String.join(", ", properties.unchecked());
+        untested.addAll(properties.unchecked());
+        String unchecked = String.join(", ", untested);
         String rest = unchecked.isEmpty() ? "" : "; not checked: " + unchecked;
         if (reached.isEmpty()) {
             findings.omit(Omission.UNSTATED_PROGRESS, "no goal is promised, and no P ~> Q was pending in a run" + rest);
@@ -163,29 +168,23 @@ final class ProgressCheck {
     private boolean fits(Goal goal, Instance instance) {
         int nodes = instance.ensemble().nodes().size();
         return switch (goal) {
-            case DONE -> instance.mostDown().isPresent() && hasGoal(instance.ensemble());
+            case DONE -> instance.mostDown().isPresent() && goalOf(instance.ensemble()).isPresent();
             case PROPERTIES -> nodes <= MOST_VALIDATED_NODES && !properties.isEmpty();
             case REJOINING -> instance.mostDown().isPresent() && algorithm.forgetting().isPresent()
                     && nodes == SIZES.get(0) && instance.setting().isEmpty();
         };
     }
 
-    /** Returns whether {@code done} looks at the states. A service may override it too, to delegate or return false. */
-    private static <S extends Record> boolean hasGoal(Ensemble<S, ?> ensemble) {
-        AtomicBoolean looked = new AtomicBoolean();
-        ensemble.algorithm().done(new AbstractCollection<>() {
-            @Override
-            public Iterator<S> iterator() {
-                looked.set(true);
-                return ensemble.machines().stream().map(Machine::initial).iterator();
-            }
+    private static <S extends Record> Optional<Predicate<Map<NodeId, S>>> goalOf(Ensemble<S, ?> ensemble) {
+        return ensemble.algorithm().goal(ensemble.nodes(), ensemble.options());
+    }
 
-            @Override
-            public int size() {
-                return ensemble.machines().size();
-            }
-        });
-        return looked.get();
+    private boolean endsWithoutFaults(Instance instance, long seed) {
+        int nodes = instance.ensemble().nodes().size();
+        return algorithm.policies().stream()
+                .map(policy -> new Schedule(nodes, DELAYS.possible(instance.ensemble()), policy, seed,
+                        STEPS * nodes * nodes, instance.setting()))
+                .anyMatch(run -> run.of(algorithm).untilDone().run().ending() == SimulationResult.Ending.DONE);
     }
 
     /**
@@ -229,7 +228,7 @@ final class ProgressCheck {
     private boolean succeeds(Goal goal, ProgressRun run) {
         Simulation<?, ?> simulation = run.of(algorithm);
         Outcome outcome = switch (goal) {
-            case DONE -> reach(simulation.untilDone());
+            case DONE -> reach(run.of(algorithm), run);
             case PROPERTIES -> properties.check(algorithm, run);
             case REJOINING -> rejoin(simulation);
         };
@@ -258,11 +257,28 @@ final class ProgressCheck {
         return false;
     }
 
-    private Outcome reach(Simulation<?, ?> simulation) {
-        SimulationResult<?> result = simulation.run();
+    /** Runs until {@code done}, and then again with ever more steps while the provider's goal demands more. */
+    private <S extends Record> Outcome reach(Simulation<S, ?> simulation, ProgressRun run) {
         reached.add("done()");
-        boolean done = result.ending() == SimulationResult.Ending.DONE;
-        return new Outcome(result, done ? Optional.empty() : Optional.of("done() is false"));
+        SimulationResult<S> result = simulation.untilDone().run();
+        if (result.ending() != SimulationResult.Ending.DONE) {
+            return new Outcome(result, Optional.of("done() is false"));
+        }
+        Predicate<Map<NodeId, S>> goal = goalOf(simulation.ensemble()).orElseThrow();
+        for (long steps = result.events(); !goal.test(loyalAndUp(result));) {
+            if (steps >= run.schedule().steps()) {
+                return new Outcome(result, Optional.of("goal() is false"));
+            }
+            steps = 2 * steps + 1;
+            result = run.of(simulation.ensemble().algorithm()).steps(steps).run();
+        }
+        return new Outcome(result, Optional.empty());
+    }
+
+    private static <S extends Record> Map<NodeId, S> loyalAndUp(SimulationResult<S> result) {
+        Map<NodeId, S> states = new LinkedHashMap<>(result.states());
+        states.keySet().removeIf(node -> result.stopped().contains(node) || result.traitors().contains(node));
+        return states;
     }
 
     /** Only a policy loses a node's storage, and rarely. So the run is long, and half of it is the time to rejoin. */

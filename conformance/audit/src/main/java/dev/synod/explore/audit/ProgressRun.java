@@ -16,7 +16,7 @@ record ProgressRun(Schedule schedule, long faultsEnd, Map<NodeId, Long> stops) {
     record Outcome(SimulationResult<?> result, Optional<String> missing) {
     }
 
-    Simulation<?, ?> of(AlgorithmProvider<?, ?> algorithm) {
+    <S extends Record, M> Simulation<S, M> of(AlgorithmProvider<S, M> algorithm) {
         return schedule.of(algorithm).faultsEndAt(faultsEnd).downAfter(stops);
     }
 }

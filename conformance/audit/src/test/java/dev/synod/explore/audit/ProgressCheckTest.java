@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.algorithms.paxos.multipaxos.MultiPaxos.Replica;
 import dev.synod.algorithms.paxos.multipaxos.MultiPaxosProvider;
+import dev.synod.algorithms.paxos.paxos.PaxosProvider;
 import dev.synod.algorithms.paxos.synod.Synod.Message;
 import dev.synod.algorithms.paxos.synod.Synod.Priest;
 import dev.synod.algorithms.paxos.synod.Synod.Status;
@@ -65,6 +66,26 @@ class ProgressCheckTest {
 
         assertThat(findings.all()).extracting(Finding::grade).containsExactly(Grade.WRONG);
         assertThat(findings.explanations()).first().asString().contains("no progress", missing, "synod step");
+    }
+
+    @Test
+    void everyLearnerMustLearn() {
+        assertThat(check(new PaxosProvider()).all()).extracting(Finding::grade).containsExactly(Grade.GOOD);
+        assertThat(check(without(new PaxosProvider(), "Ask")).explanations()).first().asString()
+                .contains("goal() is false");
+    }
+
+    @Test
+    void aServiceMayOverrideDoneToReturnFalse() {
+        Findings findings = check(new MultiPaxosProvider() {
+            @Override
+            public boolean done(Collection<Replica> states) {
+                return false;
+            }
+        });
+
+        assertThat(findings.all()).singleElement().extracting(Finding::verdict).asString()
+                .startsWith("ok in part").contains("LogsGrow", "not checked: done()");
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Basic Paxos, for the runtimes to find. */
 @AutoService(AlgorithmProvider.class)
@@ -136,6 +137,13 @@ public class PaxosProvider implements AlgorithmProvider<Member, Message> {
     @Override
     public boolean done(Collection<Member> states) {
         return states.stream().anyMatch(p -> p.learned() != null);
+    }
+
+    /** Returns the goal that every learner has learned the value. */
+    @Override
+    public Optional<Predicate<Map<NodeId, Member>>> goal(List<NodeId> nodes, Options options) {
+        Set<NodeId> learners = Roles.of(nodes, options).learners();
+        return Optional.of(up -> learners.stream().filter(up::containsKey).allMatch(p -> up.get(p).learned() != null));
     }
 
     /** Returns the costs of a ballot that meets no other. */
