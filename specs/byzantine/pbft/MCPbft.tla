@@ -101,7 +101,15 @@ BegunAnew ==
 
 \* The first replica never says anything.
 FirstIsSilent == From(0, p1, {}, {}) /\ Numbers = {}
-SilentSpec     == FirstIsSilent /\ [][Next]_vars
+
+\* This model has the real logs and certificates.  It stays small because votes arrive
+\* before anything else happens, in a fixed order.
+Due == {d \in Replica \X msgs : ENABLED (ReceiveVote(d[1], d[2]) /\ log' # log)}
+VotesFirst ==
+  LET due == Due
+  IN  IF due = {} THEN Next ELSE \E d \in {CHOOSE x \in due : TRUE} : ReceiveVote(d[1], d[2])
+
+SilentSpec     == FirstIsSilent /\ [][VotesFirst]_vars
 SilentFairSpec == SilentSpec /\ Fairness
 
 \* The second replica lies: it begins view 1 with the second request, without reports.

@@ -38,15 +38,11 @@ FirstIsSilent ==
   /\ answers = [p \in Client |-> {}] /\ commitments = answers
   /\ msgs = NoMessages
 
-HatesTheFirst(p) ==
-  /\ wants[p] = 0
-  /\ p \notin traitors
-  /\ p \notin hates[p]
-  /\ Hated(p, hates[p] \cup {p}, {HateOf(p, wants[p])})
+SparesTheSecond == \A p \in Replica : wants[p] > 0 => hates'[p] = {}
 
 SilentSpec ==
-  /\ FirstIsSilent /\ [][Next]_vars
-  /\ Fairness /\ \A p \in Replica : WF_vars(Hate(p))
+  /\ FirstIsSilent /\ [][Next /\ SparesTheSecond]_vars
+  /\ Fairness /\ \A p \in Replica : WF_vars(wants[p] = 0 /\ Hate(p))
 
 \* A client waits for the answers of all replicas, and makes no certificate.
 waitsForAllAnswers_SendCommit(p, x) == FALSE

@@ -15,20 +15,19 @@ NoNonce    == {0}
 OneImage   == {"image"}
 OneCommand == {[client |-> "c1", seq |-> 1, op |-> "op1"]}
 
-OneMore(m) == msgs' = {m} \cup {k \in msgs : Awaited(k)}
+\* The models restrict only the network. As Timely says, it delivers what a candidate awaits before its next Prepare.
+OneMore(m) ==
+  /\ m.type = "Prepare" /\ status[Owner(m.bal)] = "candidate" => \A k \in msgs : Awaited(k) => Owner(k.bal) # Owner(m.bal)
+  /\ msgs' = {m} \cup {k \in msgs : Awaited(k)}
+
+\* With three nodes, it also loses at once a question that has no answer yet.
+OneUsefulMore(m) == IF m.type = "Ask" /\ chosen[m.to] = {} THEN UNCHANGED msgs ELSE OneMore(m)
 
 OneStops ==
   \/ /\ \/ Env!Lose /\ \A m \in msgs \ msgs' : Awaited(m) => m.bal \in Unlucky
         \/ \E p \in up, q \in Node \ up : Env!TimeOut(p, q)
      /\ UNCHANGED <<stable, slip, executed>>
   \/ up = Node /\ \E p \in MayStop : Stops(p)
-
-\* Other questions get no answer.
-AsksWhoKnows(p, q) == Does(p, q \in trusted[p] /\ applied[p] = 0 /\ chosen[q] # {} /\ SendAsk(p, q, 1))
-
-WaitsInVain(p) ==
-  /\ status[p] = "candidate" /\ ~ (promised[p] \in Majority /\ promised[p] \subseteq trusted[p])
-  /\ \A m \in msgs : Awaited(m) => Owner(m.bal) # p
 
 \* A model checker needs few conditions of fairness. With finitely many messages these follow from FairLoss, so they
 \* allow more behaviours.
