@@ -5,16 +5,21 @@
  * and can be had in a process of its own or, several of them, in one process for a test:
  *
  * <pre>{@code
- * Ensemble<S, M> ensemble = Ensemble.of(provider, 3, Map.of());
- * List<ClusterNode<S, M>> nodes = new ArrayList<>();
+ * var ensemble = Ensemble.of(new MultiPaxosProvider(), 3, Map.of("clients", "0"));
+ * List<ClusterNode<Replica, Message>> nodes = new ArrayList<>();
  * Map<NodeId, InetSocketAddress> addresses = new HashMap<>();
  * for (NodeId self : ensemble.nodes()) {
- *     ClusterNode<S, M> node = ClusterNode.start(NodeSettings.of(ensemble, self, "store", secret, folder.resolve(self.name())));
+ *     var settings = NodeSettings.of(ensemble, self, "store", secret, folder.resolve(self.name()));
+ *     var node = ClusterNode.start(settings.withPolicy("stable"));
  *     nodes.add(node);
  *     addresses.put(self, node.address());
  * }
  * nodes.forEach(node -> node.peers(addresses));
  * }</pre>
+ *
+ * <p>Both settings matter, because an algorithm's defaults are meant to find bugs. Without them Multi-Paxos invents commands,
+ * replaces its log by a dummy snapshot, and wipes a ledger. Even with them this is no library for replication: for example, a
+ * retried command is in the log twice.
  *
  * <p>What stands on top of it gets at the machine in three ways. {@code node.submit(turn -> turn.take("Propose", command))}
  * runs something on the node's own thread and completes when what it took is on the disk. {@code node.onCommit((steps, state)
