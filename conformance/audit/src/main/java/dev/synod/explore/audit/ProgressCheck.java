@@ -97,11 +97,12 @@ final class ProgressCheck {
         List<String> policies = algorithm.policies().stream().filter(policy -> !excused.contains(policy)).toList();
         int mayBeStuck = algorithm.livelocking().isPresent() ? 0 : policies.size() - 1;
         List<Instance> instances = instances();
-        for (Goal goal : Goal.values()) {
+        // A service may override done() to return false. That is excused only once its properties have shown progress.
+        boolean ends = instances.stream().anyMatch(each -> fits(Goal.DONE, each) && endsWithoutFaults(each, seed));
+        List<Goal> goals = ends ? List.of(Goal.values()) : List.of(Goal.PROPERTIES, Goal.REJOINING, Goal.DONE);
+        for (Goal goal : goals) {
             List<Instance> fitting = instances.stream().filter(instance -> fits(goal, instance)).toList();
-            // A service may override done() to return false. Its properties then decide, and the verdict says so.
-            if (goal == Goal.DONE && !fitting.isEmpty() && !properties.isEmpty()
-                    && fitting.stream().noneMatch(instance -> endsWithoutFaults(instance, seed))) {
+            if (goal == Goal.DONE && !ends && !fitting.isEmpty() && !properties.served().isEmpty()) {
                 untested.add("done(), which is true in no run");
                 continue;
             }

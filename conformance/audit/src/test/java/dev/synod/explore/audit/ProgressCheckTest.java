@@ -58,6 +58,7 @@ class ProgressCheckTest {
 
     @ParameterizedTest
     @CsvSource({"synod, StartPollingMajoritySet, done() is false",
+        "paxos, Learn, done() is false",
         "ricart-agrawala, Exit, StarvationFreedom for",
         "multi-paxos, BecomeLeader, still waits for applied[p] >= s",
         "chandy-misra-haas-or, ReceiveReply, WhoAsksIsTold"})
