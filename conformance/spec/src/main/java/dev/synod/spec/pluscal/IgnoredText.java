@@ -28,6 +28,9 @@ record IgnoredText(String file, PlusCalModule module) {
     /** The head of a process, procedure or macro, and the start of its body. */
     private static final Pattern DECLARATION =
             Pattern.compile("\\b(?:" + PROCESS + "|" + PROCEDURE + ")\\s*(?:(?<=\\))\\s*\\{|begin\\b|variables?\\b)");
+    /** After at most one label, code begins with a keyword, an assignment or the call of a macro. */
+    private static final Pattern START = Pattern.compile(
+            "[\\s;{}]*(?:\\w+\\s*:[+-]?[\\s{]*)?(?:(?:" + KEYWORD + ")\\b|\\w+\\s*(?::=|[\\[(]|\\.\\w))");
     private static final Pattern STATEMENT = Pattern.compile(":=|\\b(?:skip|assert|await|when|goto|call|print)\\b");
     /** What completes a statement: a semicolon at the end of a line or a block, or an "end". */
     private static final Pattern TERMINATOR = Pattern.compile("(?m)[^\\s;] *;[ }]*$|\\bend\\s+(?:algorithm|process)\\b");
@@ -57,7 +60,8 @@ record IgnoredText(String file, PlusCalModule module) {
         String rest = ALGORITHM.split(comment.substring(Math.min(end - module.start, comment.length())), 2)[0];
         List<String> lines = PlainStrings.STRING.matcher(rest).replaceAll("0").lines().toList();
         Predicate<String> mayBeCode = PROSE.asPredicate().negate();
-        boolean certain = isCode(lines.stream().takeWhile(mayBeCode).collect(Collectors.joining("\n")));
+        boolean certain = START.matcher(rest).lookingAt()
+                && isCode(lines.stream().takeWhile(mayBeCode).collect(Collectors.joining("\n")));
         String code = lines.stream().map(line -> mayBeCode.test(line) ? line : "").collect(Collectors.joining("\n"));
         if (!certain && !isCode(code) && !code.contains(":=")) {
             return Optional.empty();

@@ -4,7 +4,6 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
 import dev.synod.spec.finding.Severity;
-import dev.synod.spec.pluscal.RenamedUses.Use;
 import dev.synod.tlc.TlaSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -84,7 +83,7 @@ final class NameClashes {
         declarations.computeIfAbsent(declaration.name, name -> new ArrayList<>()).add(declaration);
     }
 
-    /** Returns a finding for each renamed name, as severe as its worst use. */
+    /** Returns an error for each renamed name that is used ambiguously, and a note for each other. */
     List<Finding> findings() {
         return declarations.values().stream().filter(all -> all.stream().anyMatch(Declaration::isRenamed))
                 .map(this::finding).toList();
@@ -93,15 +92,10 @@ final class NameClashes {
     private Finding finding(List<Declaration> clash) {
         String name = clash.get(0).name;
         String renaming = clash.stream().map(this::described).collect(Collectors.joining(", and "));
-        List<Use> uses = new ArrayList<>();
-        inOtherPart(clash).ifPresent(place -> uses.add(new Use(place, Severity.ERROR)));
-        uses.addAll(inFormulas(clash));
-        for (Severity severity : List.of(Severity.ERROR, Severity.WARNING)) {
-            Optional<Use> first = uses.stream().filter(use -> use.severity() == severity).findFirst();
-            if (first.isPresent()) {
-                return new Finding(FindingKind.AMBIGUOUS_NAME, severity, first.get().place(),
-                        name + " is ambiguous here: in the PlusCal translation, " + renaming, "Give each its own name");
-            }
+        Optional<Place> use = inOtherPart(clash).or(() -> inFormulas(clash).stream().findFirst());
+        if (use.isPresent()) {
+            return Finding.of(FindingKind.AMBIGUOUS_NAME, use.get(),
+                    name + " is ambiguous here: in the PlusCal translation, " + renaming, "Give each its own name");
         }
         return new Finding(FindingKind.TRANSLATOR_WARNING, Severity.NOTE, new Place(file, clash.get(0).line, 0),
                 name + " is declared more than once: in the PlusCal translation, " + renaming, "");
@@ -124,8 +118,8 @@ final class NameClashes {
     }
 
     /** Finds the uses of a label as a value of pc, and of a variable or an action outside the algorithm. */
-    private List<Use> inFormulas(List<Declaration> clash) {
-        List<Use> uses = new ArrayList<>();
+    private List<Place> inFormulas(List<Declaration> clash) {
+        List<Place> uses = new ArrayList<>();
         if (knows(algorithm.text(), clash) || modules.stream().anyMatch(each -> knows(each.text(), clash))) {
             return uses;
         }

@@ -1,21 +1,19 @@
 package dev.synod.spec.pluscal;
 
 import dev.synod.spec.finding.Place;
-import dev.synod.spec.finding.Severity;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Finds the uses of one renamed name, and judges each by the process that it is about. Constants have no values here,
- * so identifiers are compared as text. Only an exact match makes a use harmless.
+ * Finds the uses of one renamed name that may be about a process which has lost it. Constants have no values here, so
+ * identifiers are compared as text. A use is harmless only if the text shows that; any other could hide a violation.
  *
  * @param keeping the identifiers, or sets of them, of the processes whose declaration has kept the name
  * @param renamed those of the processes that have a renamed one
@@ -29,87 +27,95 @@ record RenamedUses(String name, List<String> keeping, List<String> renamed, Writ
     private static final String COMPARED = "\\s*(?:=|#|/=|\\\\in\\b|\\\\notin\\b)\\s*+";
     /** As in {@code pc[p] = label}, through which any string may reach pc. */
     private static final String PC_AND_NAME = "\\bpc'?\\s*" + INDEX + "'?" + COMPARED + "(?!pc\\b)[A-Za-z]";
-    /** A string, a name, a number, or the dots of a range. */
-    private static final Pattern WORD = Pattern.compile(PlainStrings.STRING + "|(?<![\\w\\\\])\\w+|\\.\\.");
-    /** These cover processes without naming them. */
-    private static final Set<String> SEVERAL = Set.of("ProcSet", "DOMAIN", "..");
+    /** Any use of pc but one such as {@code pc[p] = "Done"}. */
+    private static final String PC_AND_NO_STRING = "(?>" + PC + ")(?!\\s*(?:=|#|/=)\\s*\")";
+    private static final String LITERAL = "\\d+|\"[^\"]*\"";
+    private static final Pattern RANGE = Pattern.compile("([\\w+*-]+)\\.\\.([\\w+*-]+)");
+    /** As in {@code S \ {p}}. Its group is the whole set. */
+    private static final Pattern SUBSET = Pattern.compile("([^\\\\]+)\\\\\\{[^{}]*}");
+    /** How many definitions or calls are followed, since they may be recursive. */
+    private static final int DEPTH = 5;
 
-    /** A use: a note if it is about a process that kept the name, an error if about another, else a warning. */
-    record Use(Place place, Severity severity) {
-    }
-
-    /** Returns the uses of a label as a string, given whether the algorithm also has that string as data. */
-    List<Use> asString(boolean isData) {
+    /** Returns the ambiguous uses of a label as a string, given whether the algorithm also has that string as data. */
+    List<Place> asString(boolean isData) {
         String string = '"' + name + '"';
         String comparison = PC + COMPARED + "(?:\\{[^{}]*)?" + string + "|" + string + "\\s*[=#]\\s*" + PC;
-        boolean readsPc = texts().anyMatch(text -> text.find(PC).findAny().isPresent());
+        boolean readsRenamedPc = texts()
+                .anyMatch(text -> text.find(PC_AND_NO_STRING).anyMatch(use -> !isKept(text, use)));
         boolean comparesWithName = modules.stream().anyMatch(text -> text.find(PC_AND_NAME).findAny().isPresent());
-        List<Use> uses = new ArrayList<>();
+        List<Place> uses = new ArrayList<>();
         for (WrittenText text : texts().toList()) {
             // Outside of a comparison, data such as a message's type needs a name through which it can reach pc.
-            boolean mayReachPc = isData ? comparesWithName && !text.equals(algorithm) : readsPc;
+            boolean mayReachPc = readsRenamedPc && (!isData || (comparesWithName && !text.equals(algorithm)));
             // As an index, the string is a process.
             String regex = mayReachPc ? comparison + "|(?<!\\[)" + string : comparison;
-            text.find(regex).forEach(use -> uses.add(new Use(text.place(use.end() - 1),
-                    process(text, use).map(this::ofDirectUse).orElseGet(this::ofIndirectUse))));
+            text.find(regex).filter(use -> !isKept(text, use)).forEach(use -> uses.add(text.place(use.end() - 1)));
         }
         return uses;
     }
 
-    /** Returns the uses of a variable or an action. One that names no process, unlike {@code n[p]}, may mean either. */
-    List<Use> asName() {
+    /** Returns the ambiguous uses of a variable or an action. One that names no process may mean either. */
+    List<Place> asName() {
         String applied = WrittenText.word(name) + "'?(?:" + INDEX + "|\\(([^()]*)\\))";
-        return modules.stream().flatMap(text -> text.usesOf(name).map(use -> {
-            Optional<MatchResult> indexed = text.find(applied).filter(each -> each.start() == use.start()).findAny();
-            Severity severity = indexed.isEmpty() ? Severity.ERROR
-                    : process(text, indexed.get()).map(this::ofDirectUse).orElseGet(this::ofIndirectUse);
-            return new Use(text.place(use.start()), severity);
-        })).toList();
+        return modules.stream().flatMap(text -> text.usesOf(name)
+                .filter(use -> text.find(applied).noneMatch(each -> each.start() == use.start() && isKept(text, each)))
+                .map(use -> text.place(use.start()))).toList();
     }
 
-    /** Returns the process or the set of processes in one of the two groups of a use. */
-    private static Optional<String> process(WrittenText text, MatchResult use) {
-        return Optional.ofNullable(use.group(use.group(1) != null ? 1 : 2))
-                .flatMap(index -> text.rangeOf(index, use.start()));
+    /** Returns whether one of the groups of a use has a process, and that has kept the name. */
+    private boolean isKept(WrittenText text, MatchResult use) {
+        return IntStream.rangeClosed(1, use.groupCount()).mapToObj(use::group)
+                .anyMatch(process -> process != null && isKept(text, process, use.start(), DEPTH));
     }
 
-    private Severity ofDirectUse(String process) {
-        if (keeping.stream().map(RenamedUses::bare).anyMatch(bare(process)::equals)) {
-            return Severity.NOTE;
+    /** A bound name is judged by its set, and a parameter by the arguments of all calls. */
+    private boolean isKept(WrittenText text, String process, int offset, int depth) {
+        Optional<MatchResult> binding = text.bindingOf(process, offset);
+        if (binding.isEmpty() || binding.get().group(1) != null) {
+            return allKept(binding.map(quantifier -> quantifier.group(1)).orElse(process), DEPTH);
         }
-        // An index that depends on the state, such as the owner of a lock, is any process that the algorithm assigns.
-        boolean varies = words(List.of(process)).stream().anyMatch(word -> word.equals("self")
-                || algorithm.find(WrittenText.word(word) + "\\s*(?:" + INDEX + ")?\\s*:=").findAny().isPresent());
-        return varies || coversRenamed(words(List.of(process))) ? Severity.ERROR : Severity.WARNING;
+        String earlierArguments = binding.get().group(3).replaceAll("[^,]+,", "[^,(){<\\\\[]+,").strip();
+        String call = WrittenText.word(binding.get().group(2)) + "(?!\\s*\\([^()]*\\)\\s*==(?!=))"
+                + "(?:\\s*\\(" + earlierArguments + "([^,()]+)[,)])?";
+        List<Boolean> calls = texts().flatMap(caller -> caller.find(call).map(each ->
+                depth > 0 && each.group(1) != null && isKept(caller, each.group(1), each.start(), depth - 1))).toList();
+        return !calls.isEmpty() && !calls.contains(false);
     }
 
-    /** A use such as {@code At(p, "cs")} is about every process, unless the formulas name only one that kept it. */
-    private Severity ofIndirectUse() {
-        Set<String> named = words(modules.stream().map(text -> text.text().substring(text.namesFrom())).toList());
-        return coversRenamed(named) || Collections.disjoint(named, words(keeping)) ? Severity.ERROR : Severity.WARNING;
+    private boolean allKept(String processes, int depth) {
+        List<String> kept = keeping.stream().flatMap(set -> parts(set, DEPTH)).toList();
+        List<String> lost = renamed.stream().flatMap(set -> parts(set, DEPTH)).toList();
+        boolean lostAreKnown = !kept.isEmpty() && lost.stream().allMatch(part -> part.matches(LITERAL));
+        return parts(processes, DEPTH).allMatch(part -> {
+            Matcher subset = SUBSET.matcher(part);
+            return kept.contains(part) || (lostAreKnown && part.matches(LITERAL) && !lost.contains(part))
+                    || (depth > 0 && subset.matches() && allKept(subset.group(1), depth - 1));
+        });
     }
 
-    private boolean coversRenamed(Set<String> words) {
-        return keeping.isEmpty() || !Collections.disjoint(words, SEVERAL)
-                || !Collections.disjoint(words, words(renamed));
-    }
-
-    /** Returns the words of some expressions, and of the definitions that they use. */
-    private Set<String> words(List<String> expressions) {
-        Set<String> found = new HashSet<>();
-        List<String> queue = new ArrayList<>(expressions);
-        for (int next = 0; next < queue.size(); next++) {
-            WORD.matcher(queue.get(next)).results().map(MatchResult::group).filter(found::add)
-                    .forEach(word -> texts().flatMap(text -> text.definitionsOf(word)).forEach(queue::add));
+    /** Returns elements and subsets that together make up a set, as far as its text shows them; or else the text. */
+    private Stream<String> parts(String set, int depth) {
+        String bare = set.replaceAll("[\\s;()]", "");
+        List<String> definitions = texts().flatMap(text -> text.definitionsOf(bare)).toList();
+        if (depth > 0 && definitions.size() == 1) {
+            return parts(definitions.get(0), depth - 1);
         }
-        return found;
+        if (bare.matches("\\{[\\w\",+*-]+}|[^\\\\]+(?:\\\\(?:cup|union)[^\\\\]+)+")) {
+            return Stream.of(bare.split(bare.contains("\\") ? "\\\\(?:cup|union)" : "[{,}]"))
+                    .filter(part -> !part.isEmpty()).flatMap(part -> parts(part, depth));
+        }
+        Matcher range = RANGE.matcher(bare);
+        if (!range.matches()) {
+            return Stream.of(bare);
+        }
+        if (bare.matches("\\d{1,3}\\.\\.\\d{1,3}")) {
+            return IntStream.rangeClosed(Integer.parseInt(range.group(1)), Integer.parseInt(range.group(2)))
+                    .mapToObj(String::valueOf);
+        }
+        return Stream.of(bare, range.group(1), range.group(2));
     }
 
     private Stream<WrittenText> texts() {
         return Stream.concat(Stream.of(algorithm), modules.stream());
-    }
-
-    private static String bare(String expression) {
-        return expression.replaceAll("[\\s;(){}]", "");
     }
 }

@@ -19,7 +19,7 @@ record WrittenText(String file, String text, int namesFrom) {
     private static final Pattern NO_NAME =
             Pattern.compile(PlainStrings.STRING + "|(?<!\\.)\\.\\s*\\w+|[\\[,]\\s*\\w+\\s*(?:\\|->|:(?![>:]))");
     /** The head of a definition, up to its {@code ==}. */
-    private static final String HEAD = "\\b\\w+\\s*(?:\\([^()]*\\))?\\s*==";
+    private static final String HEAD = "\\b\\w+\\s*(?:\\([^()]*\\))?\\s*==(?!=)";
 
     Stream<MatchResult> find(String regex) {
         return Pattern.compile(regex).matcher(text).results();
@@ -36,19 +36,20 @@ record WrittenText(String file, String text, int namesFrom) {
 
     /** Returns the bodies of the definitions of a name. */
     Stream<String> definitionsOf(String name) {
-        return find(word(name) + "\\s*==((?s:.*?))(?=" + HEAD + "|\\n\\S|\\z)").map(found -> found.group(1));
+        return find(word(name) + "\\s*==(?!=)((?s:.*?))(?=" + HEAD + "|\\n\\S|\\z)").map(found -> found.group(1));
     }
 
     /**
-     * Returns what an expression at an offset stands for: {@code S} for the {@code p} of {@code \A p, q \in S}, nothing
-     * for that of {@code Op(p) ==}, and otherwise the expression itself.
+     * Returns what binds a name {@code p} at an offset. For {@code \A p, q \in S}, group 1 is {@code S}. For
+     * {@code Op(a, p) ==}, group 2 is {@code Op} and group 3 has the parameters before {@code p}.
      */
-    Optional<String> rangeOf(String expression, int offset) {
+    Optional<MatchResult> bindingOf(String name, int offset) {
         String quantified = "(?:\\s*,\\s*\\w+)*\\s*\\\\in\\b([^:|]*?)(?=:|\\||(?:,\\s*\\w+\\s*)+\\\\in\\b)";
-        String parameter = "[\\w\\s,]*\\)\\s*==";
-        Optional<MatchResult> nearest = find(word(expression.strip()) + "(?:" + quantified + "|" + parameter + ")")
-                .filter(binding -> binding.end() <= offset).reduce((earlier, later) -> later);
-        return nearest.isEmpty() ? Optional.of(expression) : nearest.map(binding -> binding.group(1));
+        String parameter = "\\b(\\w+)\\s*\\(([\\w\\s,]*?)" + word(name.strip()) + "[\\w\\s,]*\\)\\s*==(?!=)";
+        int definition = find("(?m)^" + HEAD).mapToInt(MatchResult::start).filter(at -> at <= offset).max().orElse(0);
+        return find(word(name.strip()) + quantified + "|" + parameter)
+                .filter(binding -> binding.start() >= definition && binding.end() <= offset)
+                .reduce((earlier, later) -> later);
     }
 
     static String onlyNames(String text) {

@@ -109,6 +109,8 @@ class HiddenTranslationTest {
                     ¦                ¦ { { a: skip } }~process 1 = writer~process p \\in {2, 3}: readers
             warning ¦ M.tla:4        ¦ { { a: skip } }~An earlier version had~process (q = 2) { b: skip }
             warning ¦ ends in line 2 ¦ { { a: skip } }~Example: x := {0, 1}
+            warning ¦ ends in line 2 ¦ { { a: skip } }~Steps:~ - a: x := 1;~ - then it stops.
+            warning ¦ ends in line 2 ¦ { { a: skip } }~Terminates when x = 1;~nothing else happens.
             error   ¦ M.tla:3        ¦ { { a: skip } }~b: print "all is well" } }
                     ¦                ¦ { { a: skip } }~Note: each process in {1, 2} sets x := 1, as the algorithm says.
                     ¦                ¦ { { a: skip } }~(* process (q = 2) { b: skip } *)
@@ -139,8 +141,19 @@ class HiddenTranslationTest {
             ERROR   ¦ = 2        ¦ = 3         ¦ I == \\A i \\in 1..3 : pc[i] = "Use"
             ERROR   ¦ = 2        ¦ = 3         ¦ I == \\A i \\in ProcSet : pc[i] = "Use"
             ERROR   ¦ = 2        ¦ = 3         ¦ I == pc[owner] # "Use"
-            WARNING ¦ = 1        ¦ \\in {2, 3} ¦ I == pc[2] = "Use"
-            WARNING ¦ = "p"      ¦ = "c"       ¦ At(i, l) == pc[i] = l  I == At("c", "Use")
+            ERROR   ¦ \\in 1..N  ¦ = 0         ¦ I == ~(pc[2] = "Use" /\\ pc[0] = "Use")
+            ERROR   ¦ \\in 1..N  ¦ = 0         ¦ At(p) == pc[p] = "Use"  I == ~(At(2) /\\ At(0))
+            ERROR   ¦ \\in Ps    ¦ \\in Cs     ¦ I == \\A i \\in Everyone : pc[i] = "Use"
+            ERROR   ¦ = L        ¦ \\in S \\ {L} ¦ I == \\A i \\in S : pc[i] = "Use"
+            ERROR   ¦ = 1        ¦ = 2         ¦ At(j, i) == pc[i] = "Use"  I == At(2, 1)
+            NOTE    ¦ = 1        ¦ = 2         ¦ At(j, i) == pc[i] = "Use"  I == At(1, 2)
+            ERROR   ¦ = 1        ¦ = 2         ¦ At(i) == pc[i] = "Use" \\/ At(i)  I == At(2) /\\ All(At)
+            NOTE    ¦ \\in 1..2  ¦ \\in 3..4   ¦ Cs == 3..4  I == \\A c \\in Cs \\ {3} : pc[c] = "Use"
+            NOTE    ¦ \\in 1..N  ¦ \\in N+1..M ¦ I == pc[N + 1] = "Use"
+            NOTE    ¦ = 0        ¦ \\in 1..N   ¦ I == pc[2] = "Use"
+            NOTE    ¦ \\in Ps    ¦ \\in Cs     ¦ At(c) == pc[c] = "Use"  I == \\A c \\in Cs : At(c) => owner \\in Ps
+            NOTE    ¦ = 1        ¦ \\in {2, 3} ¦ I == pc[2] = "Use"
+            NOTE    ¦ = "p"      ¦ = "c"       ¦ At(i, l) == pc[i] = l  I == At("c", "Use")
             """)
     void aUseIsJudgedByItsProcess(Severity severity, String renamed, String keeping, String formulas) {
         String algorithm = """
