@@ -42,7 +42,8 @@ record UnreducedSearch(Attempts first, Reductions.Plan plan, boolean recorded, b
                 || (second.result() instanceof CheckResult.AssumptionFailed && !isInvalid());
         if (undecided && plan.mayStand(trusted)) {
             warnings.add(Finding.of(FindingKind.UNTESTED_REDUCTION, "the result assumes that the reduction is valid: "
-                    + "a search without " + dropped + " did not confirm it"));
+                    + "a search without " + dropped + " did not confirm it"
+                    + (isUnfinished(second) ? ". A strict check with a longer time limit searches further" : "")));
             return first;
         }
         String advice = "; set a longer time limit, or check a smaller model without " + dropped;
