@@ -282,8 +282,11 @@ class RedInputsTest {
     @Test
     void theStarterAndAProjectThatBindsOnlyTheAudit() throws Exception {
         starter();
+        OutputFile.writeString(project.resolve("src/main/tla/Far.cfg"), "INIT Init NEXT Next INVARIANT Init");
+        OutputFile.writeString(project.resolve("src/main/tla/Far.tla"),
+                "---- MODULE Far ----\nVARIABLE x\nInit == x = 0\nNext == x' = 1\n====\n");
         String[] build = {"verify", "-DskipTests", "-Dsynod.schedules=2"};
-        assertThat(RealMaven.build(project, build).failed()).contains("4 FAILED, 1 UNKNOWN", "1 up to date")
+        assertThat(RealMaven.build(project, build).failed()).contains("5 FAILED, 1 UNKNOWN", "1 up to date")
                 .doesNotContain("is not checked");
 
         Path pom = project.resolve("pom.xml");

@@ -61,10 +61,11 @@
             <configuration><brief>true</brief></configuration>
           </execution>
           <execution>
-            <!-- Checks every other model in specs. It reuses the audit's results. -->
+            <!-- Checks every other model of the project. It reuses the audit's results. -->
             <id>check-models</id>
             <phase>verify</phase>
             <goals><goal>check</goal></goals>
+            <configuration><specs>${project.basedir}</specs></configuration>
           </execution>
         </executions>
       </plugin>
