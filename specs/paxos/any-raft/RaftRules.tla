@@ -114,7 +114,8 @@ HasCommitted(i, v) == \E x \in entries : x.index = i /\ x.val = v /\ Committed(x
 \* A node must not act in a term below one in which it has voted or acknowledged.
 TermRises(a, t) == t >= term[a]
 
-\* A node must vote for one candidate in a term.  A pre-vote is no vote.
+\* A node must vote for one candidate in a term.  A pre-vote is no vote.  If a
+\* candidate may give up and vote for another, log its own vote just before Lead.
 OneVoteInATerm(a, t, c) == VotedOnlyFor(a, t, c)
 
 \* Node a votes in term t for c, which may be itself.  It may repeat that.

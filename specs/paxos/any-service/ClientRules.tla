@@ -84,7 +84,8 @@ Execute(a, c) ==
   /\ executed' = [executed EXCEPT ![a] = @ + 1]
   /\ UNCHANGED <<requested, seen, reads>>
 
-\* A command must not be acknowledged before some node has executed it.
+\* A command must not be acknowledged before some node has executed it.  If yours
+\* is acknowledged as soon as it is committed, log Execute at that point.
 WasExecuted(c) == \E x \in order : x.command = c
 
 \* A client is told that c has succeeded.  A refusal or a time-out is no step.

@@ -51,6 +51,7 @@ class AnyRaftTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             TermRises           | LEADS; Vote b 3 c; Acknowledge b 2 0                    | since event 4
             OneVoteInATerm      | WON; Vote b 2 c                                         | since event 2
+            OneVoteInATerm      | WON; Vote a 2 c                                         | give up
             TermIsNew           | LEADS; Lead a 2 0 0                                     | one leader
             IsElected           | Vote b 2 a; Lead a 2 0 0                                | fixed members
             HasInitialEntries   | WON; Lead a 2 -1 -1                                     | FirstIndex
