@@ -40,6 +40,7 @@ final class HealthyPhase {
 
     private final Event healthy;
     private final List<String> waiting;
+    private final List<String> missingSteps;
     private final Runnable onProgress;
     /** For each command, whether it was first requested in this phase. An old one may run again after a restart. */
     private final Map<Value, Boolean> isNew = new HashMap<>();
@@ -52,6 +53,7 @@ final class HealthyPhase {
         this.onProgress = onProgress;
         this.healthy = healthy;
         this.waiting = new ArrayList<>(options.executors(healthy.names()));
+        this.missingSteps = new ArrayList<>(options.awaited());
     }
 
     /** Starts the phase after so many requests, and returns its own requests. */
@@ -73,7 +75,11 @@ final class HealthyPhase {
 
     /** Returns whether a run must go on at a time, to wait for progress. */
     boolean waitsAt(long time) {
-        return !waiting.isEmpty() && time < healthy.time() + healthy.duration();
+        return !hasProgressed() && time < healthy.time() + healthy.duration();
+    }
+
+    private boolean hasProgressed() {
+        return waiting.isEmpty() && missingSteps.isEmpty();
     }
 
     /** Notes a step of a node, in this phase or before it. */
@@ -86,6 +92,10 @@ final class HealthyPhase {
             isNew.putIfAbsent(command, time > healthy.time());
         } else if (command != null && name.equals("Execute")) {
             executed(node, isNew.getOrDefault(command, false));
+        }
+        boolean isHealthy = time > healthy.time() && healthy.names().contains(node);
+        if (isHealthy && missingSteps.removeAll(List.of(action, name)) && hasProgressed()) {
+            onProgress.run();
         }
     }
 
@@ -100,22 +110,24 @@ final class HealthyPhase {
     }
 
     private void executed(String node, boolean ofThisPhase) {
-        if (ofThisPhase && waiting.remove(node) && waiting.isEmpty()) {
+        if (ofThisPhase && waiting.remove(node) && hasProgressed()) {
             onProgress.run();
         }
     }
 
     /** Returns the diagnostic of a finished run with so many requests in all; null if it has made progress. */
     @Nullable String stall(List<String> nodes, Schedule schedule, int requests) {
-        if (waiting.isEmpty()) {
+        if (hasProgressed()) {
             return null;
         }
         List<String> lines = new ArrayList<>();
         String others = schedule.events().stream().filter(event -> event.time() >= healthy.time())
                 .map(HealthyPhase::condition).collect(Collectors.joining());
         lines.add("  healthy   " + String.join(", ", healthy.names()) + " since " + healthy.time() + " ms" + others);
-        lines.add("  waiting   " + String.join(", ", waiting) + " executed none of the " + (requests - earlierRequests)
-                + " requests of the next " + healthy.duration() + " ms");
+        String missing = waiting.isEmpty() ? "no healthy node logged " + String.join(" or ", missingSteps) + " for"
+                : String.join(", ", waiting) + " executed none of";
+        lines.add("  waiting   " + missing + " the " + (requests - earlierRequests) + " requests of the next "
+                + healthy.duration() + " ms");
         for (String node : nodes) {
             String label = node.equals(nodes.get(0)) ? "  last      " : "            ";
             lines.add(label + node + " " + Objects.toString(lastSteps.get(node), "logged nothing"));

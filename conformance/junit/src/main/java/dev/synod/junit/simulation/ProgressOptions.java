@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class ProgressOptions {
     /** A majority, whose messages take at most 10 ms, and a patience of 15 times the run's duration. */
-    public static final ProgressOptions DEFAULT = new ProgressOptions(0, null, 0, List.of(), List.of());
+    public static final ProgressOptions DEFAULT =
+            new ProgressOptions(0, null, 0, List.of(), List.of(), false, List.of());
 
     private static final int DURATIONS = 15;
     private static final int LONGEST_LATENCY = 10;
@@ -26,25 +27,30 @@ public final class ProgressOptions {
     private final int quorum;
     private final List<String> alwaysHealthy;
     private final List<String> witnesses;
+    private final boolean silentOutsiders;
+    private final List<String> awaited;
 
     private ProgressOptions(long patience, @Nullable Ticks latency, int quorum, List<String> alwaysHealthy,
-            List<String> witnesses) {
+            List<String> witnesses, boolean silentOutsiders, List<String> awaited) {
         this.patience = patience;
         this.latency = latency;
         this.quorum = quorum;
         this.alwaysHealthy = alwaysHealthy;
         this.witnesses = witnesses;
+        this.silentOutsiders = silentOutsiders;
+        this.awaited = awaited;
     }
 
     /** Sets how long a run waits after the faults before it fails. Its new requests are spread over that time. */
     public ProgressOptions patience(Duration time) {
-        return new ProgressOptions(Schedule.milliseconds(time), latency, quorum, alwaysHealthy, witnesses);
+        long wait = Schedule.milliseconds(time);
+        return new ProgressOptions(wait, latency, quorum, alwaysHealthy, witnesses, silentOutsiders, awaited);
     }
 
     /** Sets how long messages take after the faults. */
     public ProgressOptions latency(Duration least, Duration most) {
         Ticks range = new Ticks((int) Schedule.milliseconds(least), (int) Schedule.milliseconds(most));
-        return new ProgressOptions(patience, range, quorum, alwaysHealthy, witnesses);
+        return new ProgressOptions(patience, range, quorum, alwaysHealthy, witnesses, silentOutsiders, awaited);
     }
 
     /** Sets how many nodes are drawn to be healthy. */
@@ -52,7 +58,7 @@ public final class ProgressOptions {
         if (size < 1) {
             throw new IllegalArgumentException("Expected a quorum of at least one node; found " + size + ".");
         }
-        return new ProgressOptions(patience, latency, size, alwaysHealthy, witnesses);
+        return new ProgressOptions(patience, latency, size, alwaysHealthy, witnesses, silentOutsiders, awaited);
     }
 
     /**
@@ -60,12 +66,33 @@ public final class ProgressOptions {
      * constant {@code Learner} are so in any case.
      */
     public ProgressOptions alwaysHealthy(String... nodes) {
-        return new ProgressOptions(patience, latency, quorum, List.of(nodes), witnesses);
+        return new ProgressOptions(patience, latency, quorum, List.of(nodes), witnesses, silentOutsiders, awaited);
     }
 
     /** Names nodes that have no state machine, and so need not execute anything. */
     public ProgressOptions witnesses(String... nodes) {
-        return new ProgressOptions(patience, latency, quorum, alwaysHealthy, List.of(nodes));
+        return new ProgressOptions(patience, latency, quorum, alwaysHealthy, List.of(nodes), silentOutsiders, awaited);
+    }
+
+    /**
+     * Makes each deaf node also mute, so that the healthy nodes hear no other. A protocol needs this if a leader that
+     * hears nobody stays in office, as in Raft without a check of the quorum.
+     */
+    public ProgressOptions silentOutsiders() {
+        return new ProgressOptions(patience, latency, quorum, alwaysHealthy, witnesses, true, awaited);
+    }
+
+    /**
+     * Also demands that some healthy node logs each of these steps after the faults. With {@code Reply} and
+     * {@code EndRead}, a service fails if it executes commands but no longer answers its clients.
+     */
+    public ProgressOptions awaiting(String... actions) {
+        List<String> steps = Stream.of(actions).distinct().toList();
+        return new ProgressOptions(patience, latency, quorum, alwaysHealthy, witnesses, silentOutsiders, steps);
+    }
+
+    List<String> awaited() {
+        return awaited;
     }
 
     /** Returns these options for a system's nodes, some of which are learners. */
@@ -75,7 +102,7 @@ public final class ProgressOptions {
             throw new IllegalArgumentException("The options name " + named + ", but the nodes are " + nodes + ".");
         }
         List<String> always = Stream.concat(alwaysHealthy.stream(), learners.stream()).toList();
-        return new ProgressOptions(patience, latency, quorum, always, witnesses);
+        return new ProgressOptions(patience, latency, quorum, always, witnesses, silentOutsiders, awaited);
     }
 
     /** Returns the healthy nodes that must execute a request. */
@@ -118,6 +145,14 @@ public final class ProgressOptions {
                 events.add(Event.of(chance.oneIn(2) ? LastingEvent.DEAF : LastingEvent.MUTE, node, time, wait));
             }
         }
-        return events;
+        return silentOutsiders ? silenced(events, time) : events;
+    }
+
+    /** Returns events in which each node that becomes deaf from a time on is mute for as long. */
+    static List<Event> silenced(List<Event> events, long from) {
+        Stream<Event> mutes = events.stream()
+                .filter(event -> event.lasting() == LastingEvent.DEAF && event.time() >= from)
+                .map(deaf -> Event.of(LastingEvent.MUTE, deaf.names(), deaf.time(), deaf.duration()));
+        return Stream.concat(events.stream(), mutes).toList();
     }
 }

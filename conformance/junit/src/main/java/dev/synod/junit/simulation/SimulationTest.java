@@ -422,6 +422,19 @@ public final class SimulationTest<M> implements AutoCloseable {
         return header + finding.trace().substring(end);
     }
 
+    /** Many protocols are not designed for a node that sends but does not hear, so a stall says if it depends on one. */
+    private String noteOnDeafNodes(Finding finding) {
+        if (!finding.reason().equals(Finding.NO_PROGRESS)) {
+            return "";
+        }
+        Schedule stalled = finding.schedule();
+        List<Event> events = ProgressOptions.silenced(stalled.events(), stalled.healthy().orElseThrow().time());
+        Run silent = simulate(new Schedule(stalled.seed(), stalled.end(), events), RandomFaults.none());
+        return silent.stall() != null || silent.thrown() != null ? ""
+                : "\n  note      this run makes progress if deaf nodes are also mute. If your protocol is not meant to cope with a node"
+                + "\n            that sends but does not hear, use progress(ProgressOptions.DEFAULT.silentOutsiders())";
+    }
+
     private AssertionFailedError failure(Finding finding, String origin) {
         Path file = TraceReplay.traces().resolve("simulation-" + Integer.toHexString(finding.trace().hashCode()) + ".ndjson");
         String kept;
@@ -433,7 +446,7 @@ public final class SimulationTest<M> implements AutoCloseable {
         String details = finding.details().replace("replay " + TRACE, "replay " + Words.shell(Words.path(file)));
         // A finding has no component for the rule.
         String rule = finding.reason().equals(Finding.UNDECIDED) ? "" : validate(finding.trace()).rule();
-        return FailureFrames.failure((rule.isEmpty() ? "" : rule + "\n") + finding.reason() + "\n" + details
+        return FailureFrames.failure((rule.isEmpty() ? "" : rule + "\n") + finding.reason() + "\n" + details + noteOnDeafNodes(finding)
                 + "\n  found by  " + origin + "\n  trace     " + kept + "\n  repeat    check(\"" + finding.schedule() + "\")",
                 finding.thrown());
     }

@@ -123,7 +123,10 @@ final class Simulator<M> {
                 now = task.time();
                 task.work().run();
             }
-        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+        } catch (OutOfMemoryError e) {
+            // No schedule repeats this.
+            throw e;
+        } catch (Exception | Error e) {
             thrown = e;
         }
         List<Event> events = happened.stream().map(sendFaults::shortened).toList();
@@ -253,8 +256,8 @@ final class Simulator<M> {
             handling = true;
             try {
                 code.run();
-            } catch (Crash | RuntimeException | AssertionError e) {
-                if (!halted) {
+            } catch (Exception | Error e) {
+                if (!halted || e instanceof VirtualMachineError) {
                     throw e;
                 }
             } finally {

@@ -2,11 +2,13 @@ package dev.synod.junit.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.replay.Replayer;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.system.NetworkKind;
 import dev.synod.trace.Tracer;
+import java.io.IOError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -127,6 +130,89 @@ class HealthyPhaseTest {
             test.check(healthy);
             assertThat(test.run(Schedule.parse(healthy + " request(a)@1"))).map(Finding::reason)
                     .contains(Finding.NO_PROGRESS);
+        }
+    }
+
+    /** Node a leads and sends heartbeats for ever. The others serve requests themselves only if they hear none. */
+    private static final class Loyal implements SimulatedNode<Integer> {
+        private final Host<Integer> host;
+        private long heard;
+
+        Loyal(Host<Integer> host) {
+            this.host = host;
+            host.step("Load").arg("a", host.name()).arg("n", 0).log();
+        }
+
+        @Override
+        public void start() {
+            if (host.name().equals("a")) {
+                request(0);
+                host.schedule(this::start, 100, TimeUnit.MILLISECONDS);
+            }
+        }
+
+        @Override
+        public void request(int number) {
+            if (host.name().equals("a")) {
+                NODES.forEach(node -> host.send(node, number));
+            } else if (time(host) > heard + 300) {
+                host.executed(number);
+            }
+        }
+
+        @Override
+        public void receive(String from, Integer number) {
+            heard = time(host);
+            host.executed(number);
+        }
+    }
+
+    @Test
+    void aStallThatNeedsADeafNodeNamesTheOptionThatAllowsIt() {
+        ProgressOptions silent = ProgressOptions.DEFAULT.silentOutsiders().patience(Duration.ofSeconds(5));
+        try (var test = SimulationTest.of(SERVICE, NODES, Loyal::new).duration(Duration.ofSeconds(1))) {
+            assertThatThrownBy(() -> test.progress().check(1, 30))
+                    .hasMessageContainingAll("a is deaf", "silentOutsiders()");
+            assertThat(test.progress(silent).search(1, 30).finding()).isEmpty();
+        }
+        try (var test = relays((host, number) -> { })) {
+            assertThatThrownBy(() -> test.check("seed=1 end=50 healthy(b,c)@50+900 deaf(a)@50+900"))
+                    .hasMessageContaining("a is deaf").hasMessageNotContaining("silentOutsiders");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, 900, false", "a, 50, true", "c, 900, true"})
+    void anAwaitedStepCountsOnlyAtAHealthyNodeAfterTheFaults(String node, int until, boolean stalls) {
+        try (var test = relays((host, number) -> {
+            host.executed(number);
+            if (host.name().equals(node) && time(host) < until) {
+                host.step("BeginRead").arg("r", number).log();
+            }
+        }).progress(ProgressOptions.DEFAULT.awaiting("BeginRead"))) {
+            Schedule schedule = Schedule.parse("seed=1 end=50 request(b)@1 healthy(a,b)@50+900");
+            assertThat(test.run(schedule).map(Finding::reason).orElse("")).isEqualTo(stalls ? Finding.NO_PROGRESS : "");
+        }
+    }
+
+    @Test
+    void aLibrarysOwnErrorHasAScheduleUnlessItWrapsACrash() {
+        try (var test = relays((host, number) -> {
+            throw new IOError(new IOException("disk"));
+        })) {
+            assertThatThrownBy(() -> test.check(1, 1)).hasMessageContaining("check(\"seed=1 ")
+                    .hasCauseInstanceOf(IOError.class);
+        }
+        try (var test = relays((host, number) -> {
+            try {
+                host.send("a", number);
+            } catch (Error crash) {
+                arrivals.add(host.name());
+                throw new IOError(crash);
+            }
+        })) {
+            test.check("seed=1 end=20 request(a)@10 crash(b,1)@11+5");
+            assertThat(arrivals).containsOnly("b");
         }
     }
 

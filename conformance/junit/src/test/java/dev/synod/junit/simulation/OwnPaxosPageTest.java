@@ -167,6 +167,19 @@ class OwnPaxosPageTest {
                 .as(bug).map(Finding::reason).contains(Finding.NO_PROGRESS));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Reply   | if (pending.remove(value)) { host.step("Reply")
+            EndRead | else if (pending.remove(value))
+            """)
+    void aReplicaThatAnswersOnlyInTheFirstRoundIsRejectedIfAnswersAreAwaited(String step, String correct)
+            throws Exception {
+        ProgressOptions answers = ProgressOptions.DEFAULT.awaiting("Reply", "EndRead");
+        withCluster(3, replacing(correct, correct.replace("if (", "if (disk.promised.round() < 2 && ")), test ->
+                assertThat(test.progress(answers).search(1, 20).finding().orElseThrow().details())
+                        .contains("no healthy node logged " + step + " for"));
+    }
+
     @Test
     void theStallOfThePageFailsAsShown() throws Exception {
         String queue = "waiting.add(command); leads";
