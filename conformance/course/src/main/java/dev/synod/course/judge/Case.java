@@ -3,7 +3,7 @@ package dev.synod.course.judge;
 import dev.synod.course.lab.Criterion;
 import dev.synod.course.lab.Lab;
 import dev.synod.course.lab.Settings;
-import dev.synod.course.observe.ChangedSteps;
+import dev.synod.explore.observe.ChangedSteps;
 import dev.synod.runtime.AlgorithmProvider;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.synod.course.judge;
 
-import dev.synod.course.observe.LivenessGoal;
-import dev.synod.course.observe.Sightings;
+import dev.synod.explore.observe.LivenessGoal;
+import dev.synod.explore.observe.Sightings;
 import dev.synod.explore.search.Goal;
 import dev.synod.explore.search.Move;
 import dev.synod.runtime.Ensemble;

@@ -1,11 +1,11 @@
 package dev.synod.course.judge;
 
-import dev.synod.course.observe.ObservedSpec;
 import dev.synod.course.refinement.Review;
 import dev.synod.course.submission.SpecificationProcess;
 import dev.synod.course.submission.StateGraph;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.explore.explorer.LoadedSpecs;
+import dev.synod.explore.observe.ObservedSpec;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;

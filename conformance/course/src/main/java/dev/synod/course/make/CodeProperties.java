@@ -1,13 +1,13 @@
 package dev.synod.course.make;
 
-import dev.synod.course.observe.Claim;
-import dev.synod.course.observe.LivenessGoal;
-import dev.synod.course.observe.ObservedSpec;
-import dev.synod.course.observe.RunStates;
-import dev.synod.course.observe.SimulatedMoves;
 import dev.synod.engine.State;
 import dev.synod.engine.Variable;
 import dev.synod.engine.compile.Watch;
+import dev.synod.explore.observe.Claim;
+import dev.synod.explore.observe.LivenessGoal;
+import dev.synod.explore.observe.ObservedSpec;
+import dev.synod.explore.observe.RunStates;
+import dev.synod.explore.observe.SimulatedMoves;
 import dev.synod.explore.search.Faults;
 import dev.synod.explore.search.Goal;
 import dev.synod.explore.search.Move;

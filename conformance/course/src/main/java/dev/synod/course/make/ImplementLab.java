@@ -1,8 +1,8 @@
 package dev.synod.course.make;
 
 import dev.synod.course.lab.Lab;
-import dev.synod.course.observe.ChangedSteps;
 import dev.synod.explore.Schedule;
+import dev.synod.explore.observe.ChangedSteps;
 import dev.synod.explore.search.Script;
 import dev.synod.explore.search.Witness;
 import dev.synod.replay.Replayer;

@@ -1,6 +1,5 @@
 package dev.synod.course.refinement;
 
-import dev.synod.course.observe.Claim;
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
@@ -26,6 +25,7 @@ import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
+import dev.synod.explore.observe.Claim;
 import dev.synod.runtime.system.Chance;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.resolved.Expr;

@@ -1,4 +1,4 @@
-package dev.synod.course.observe;
+package dev.synod.explore.observe;
 
 import dev.synod.explore.search.Goal;
 import dev.synod.explore.search.Move;

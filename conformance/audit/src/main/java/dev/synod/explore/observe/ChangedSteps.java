@@ -1,4 +1,4 @@
-package dev.synod.course.observe;
+package dev.synod.explore.observe;
 
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.MachineAction;

@@ -1,4 +1,4 @@
-package dev.synod.course.observe;
+package dev.synod.explore.observe;
 
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;

@@ -1,4 +1,4 @@
-package dev.synod.course.observe;
+package dev.synod.explore.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
