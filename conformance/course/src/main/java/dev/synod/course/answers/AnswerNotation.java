@@ -25,6 +25,8 @@ import org.jspecify.annotations.NullMarked;
 public final class AnswerNotation {
     /** The setting of a criterion with samples that students may see. */
     public static final String LIKE = "like";
+    /** The setting with the words, besides numbers, that the question has. Students may see them. */
+    public static final String NAMES = "names";
     private static final String ARROW = ">";
     private static final Pattern FORWARD = Pattern.compile("[-=\u2013\u2014]*>|[\u2192\u21d2\u27f6\u21a6]");
     private static final Pattern BACKWARD = Pattern.compile("<[-=\u2013\u2014]*|[\u2190\u21d0\u27f5]");
@@ -48,14 +50,16 @@ public final class AnswerNotation {
     private final Pattern word;
     private final List<List<String>> samples;
     private final boolean isStrict;
+    private final List<String> names;
 
     /**
      * Creates the notation of a question.
      *
      * @param like  the samples that students may see. If there is none, an entry may have any form
+     * @param names the words that an entry may have besides numbers; none for any
      * @param right the correct entries, if they are known
      */
-    public AnswerNotation(List<String> like, List<String> right) {
+    public AnswerNotation(List<String> like, List<String> names, List<String> right) {
         shown = List.copyOf(like);
         isStrict = !like.isEmpty();
         List<String> texts = isStrict ? like : right;
@@ -64,6 +68,7 @@ public final class AnswerNotation {
         // A sign or a decimal point changes a number.
         word = Pattern.compile("(?:(?<![\\p{L}\\p{N}-])-(?=\\d))?(?:\\d+\\.\\d+|[" + letters + "]+)");
         samples = texts.stream().map(this::words).toList();
+        this.names = names.stream().flatMap(name -> words(name).stream()).toList();
     }
 
     /** Returns a sentence for each line of a project's answers that the grader could not read. */
@@ -72,7 +77,8 @@ public final class AnswerNotation {
         for (Criterion criterion : lab.criteria()) {
             if (criterion.kind().equals("answer")) {
                 String file = criterion.settings().text("file", "");
-                AnswerNotation notation = new AnswerNotation(criterion.settings().texts(LIKE, List.of()), List.of());
+                AnswerNotation notation = new AnswerNotation(criterion.settings().texts(LIKE, List.of()),
+                        criterion.settings().texts(NAMES, List.of()), List.of());
                 sentences.addAll(notation.read(file, files.getOrDefault(file, "")).unreadable());
             }
         }
@@ -91,14 +97,24 @@ public final class AnswerNotation {
             }
             // The line as one entry comes first, so that no other reading can hide an entry that the samples allow.
             Optional<List<String>> parts = splittings(line).filter(each -> each.stream().allMatch(this::fits)).findFirst();
+            String refusal = file + ":" + (i + 1) + ": cannot read \"" + line + "\". ";
             if (parts.isEmpty() && isStrict) {
-                unreadable.add(Printable.line(file + ":" + (i + 1) + ": cannot read \"" + line + "\". Write a line like \""
+                unreadable.add(Printable.line(refusal + "Write a line like \""
                         + String.join("\" or \"", shown) + "\", or begin a comment with #."));
-            } else {
-                parts.orElse(List.of(line)).forEach(part -> entries.add(Map.entry(entry(part), part.strip())));
+                continue;
+            }
+            for (String part : parts.orElse(List.of(line))) {
+                entry(part).stream().filter(this::isForeign).findFirst().ifPresentOrElse(
+                        name -> unreadable.add(Printable.line(refusal + "The question has no " + name + ". Use "
+                                + String.join(", ", names) + ".")),
+                        () -> entries.add(Map.entry(entry(part), part.strip())));
             }
         }
         return new Reading(entries, unreadable);
+    }
+
+    private boolean isForeign(String name) {
+        return !names.isEmpty() && !names.contains(name) && !form(name).equals("0");
     }
 
     /** Returns the ways in which a line may consist of entries. */

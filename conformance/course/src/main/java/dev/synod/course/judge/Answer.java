@@ -12,16 +12,18 @@ import java.util.Set;
 
 /**
  * A question whose answer is a list. Neither the order of the lines nor that of the words in a line matters. What is wrong takes
- * away as much as what is right gives, so that it does not help to write down everything.
+ * away as much as what is right gives, so that it does not help to write down everything. An optional line is true, but neither
+ * gives nor takes points.
  */
 final class Answer implements Judge {
 
     private static final String FILE = "file";
     private static final String ANSWER = "answer";
+    private static final String OPTIONAL = "optional";
 
     @Override
     public Set<String> settings() {
-        return Set.of(FILE, ANSWER, AnswerNotation.LIKE);
+        return Set.of(FILE, ANSWER, OPTIONAL, AnswerNotation.LIKE, AnswerNotation.NAMES);
     }
 
     @Override
@@ -32,22 +34,20 @@ final class Answer implements Judge {
         }
         String file = one.settings().text(FILE, "");
         String text = one.handedIn();
-        AnswerNotation notation = new AnswerNotation(one.settings().texts(AnswerNotation.LIKE, List.of()), expected);
-        AnswerNotation.Reading key = notation.read(ANSWER, String.join("\n", expected));
-        if (!key.unreadable().isEmpty() || key.entries().isEmpty()) {
-            throw one.settings().wrongValue(ANSWER, "a line that is not like the samples", "lines like those of \"like\"");
-        }
+        AnswerNotation notation = new AnswerNotation(one.settings().texts(AnswerNotation.LIKE, List.of()),
+                one.settings().texts(AnswerNotation.NAMES, List.of()), expected);
+        Map<List<String>, String> right = key(one, notation, ANSWER);
+        Map<List<String>, String> optional = key(one, notation, OPTIONAL);
         AnswerNotation.Reading reading = notation.read(file, text);
         List<String> unread = reading.unreadable().stream().limit(5).map(LimitedCheck::line).toList();
         if (!unread.isEmpty()) {
             one.replayers().review(Review.UNREADABLE);
         }
-        Map<List<String>, String> right = lines(key);
         Map<List<String>, String> given = lines(reading);
         long hits = given.keySet().stream().filter(right::containsKey).count();
         List<String> wrong = new ArrayList<>();
         given.forEach((words, line) -> {
-            if (!right.containsKey(words)) {
+            if (!right.containsKey(words) && !optional.containsKey(words)) {
                 wrong.add(line);
             }
         });
@@ -58,6 +58,16 @@ final class Answer implements Judge {
         wrong.stream().sorted().limit(5).forEach(line -> story.add("This is wrong: " + Printable.line(line)));
         story.addAll(unread);
         return Finding.part((int) (Math.max(0, hits - wrong.size()) * Finding.ALL / right.size()), story);
+    }
+
+    private static Map<List<String>, String> key(Case one, AnswerNotation notation, String setting) {
+        List<String> written = one.settings().texts(setting, List.of());
+        AnswerNotation.Reading key = notation.read(setting, String.join("\n", written));
+        if (!key.unreadable().isEmpty() || key.entries().isEmpty() != written.isEmpty()) {
+            throw one.settings().wrongValue(setting, "a line that is not like the samples",
+                    "lines like those of \"like\", with the words of \"names\"");
+        }
+        return lines(key);
     }
 
     /** Returns the entries by their words, each once. */

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An answer counts in any ordinary notation, and no notation makes a wrong one right. */
 @NullMarked
 class AnswerNotationTest {
-    private static final AnswerNotation PAIRS = new AnswerNotation(List.of("x y"), List.of());
-    private static final AnswerNotation CUT = new AnswerNotation(List.of("p9 7", "p8>p9 3"), List.of());
+    private static final AnswerNotation PAIRS = new AnswerNotation(List.of("x y"), List.of(), List.of());
+    private static final AnswerNotation CUT = new AnswerNotation(List.of("p9 7", "p8>p9 3"), List.of(), List.of());
 
     private static List<List<String>> entries(AnswerNotation notation, String text) {
         AnswerNotation.Reading reading = notation.read("answer.txt", text);
@@ -60,12 +60,12 @@ class AnswerNotationTest {
 
     @Test
     void bracketsInASampleOnlySeparate() {
-        assertThat(entries(new AnswerNotation(List.of("(x, y)"), List.of()), "(c, a)\na c")).containsOnly(List.of("a", "c"));
+        assertThat(entries(new AnswerNotation(List.of("(x, y)"), List.of(), List.of()), "(c, a)\na c")).containsOnly(List.of("a", "c"));
     }
 
     @Test
     void punctuationInTheRightAnswerKeepsItsMeaning() {
-        AnswerNotation sums = new AnswerNotation(List.of(), List.of("n+1 rounds"));
+        AnswerNotation sums = new AnswerNotation(List.of(), List.of(), List.of("n+1 rounds"));
 
         assertThat(entries(sums, "Rounds: N+1")).isEqualTo(entries(sums, "n+1 rounds"));
         assertThat(entries(sums, "n-1 rounds")).isNotEqualTo(entries(sums, "n+1 rounds"));

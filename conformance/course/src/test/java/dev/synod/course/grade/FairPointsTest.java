@@ -33,6 +33,22 @@ class FairPointsTest {
     }
 
     @Test
+    void aTrueLineOrAForeignNameCancelsNothingButAFalseLineDoes() throws Exception {
+        Lab lab = Lab.read(Path.of("labs", "snapshot"));
+        String file = "answers/cut.txt";
+        Map<String, Integer> points = Map.of("p1>p2 0\np1 -> p3: 0\np2 p1 0\np3>p2 0", 20, "p9 7\np1>p1 0", 20, "p2>p3 0", 16);
+        Lab question = lab.with(lab.handIn(), lab.criteria().stream().filter(one -> one.id().equals("cut")).toList());
+        try (Grader grader = Grader.of(question, SPECS, Limits.USUAL)) {
+            for (Map.Entry<String, Integer> added : points.entrySet()) {
+                OutputFile.writeString(folder.resolve(file), lab.reference().get(file) + added.getKey());
+
+                assertThat(grader.grade(folder).marks().get(0).points()).as(added.getKey()).isEqualTo(added.getValue());
+                assertThat(grader.review().contains("unreadable answer")).isEqualTo(added.getKey().contains("p9"));
+            }
+        }
+    }
+
+    @Test
     void anAnswerCountsInOtherEncodingsAndAnUnreadableLineIsNamed() throws Exception {
         String written = "Paare f\u00fcr Teil 3\r\n" + RIGHT.replaceAll("(?m)^(\\w) (\\w)\n", "($1, $2)\r\n");
         try (Grader grader = ofAnswers()) {
@@ -55,6 +71,9 @@ class FairPointsTest {
 
         try (Watch watch = new Watch(project)) {
             assertThat(watch.grade().refused()).singleElement().asString().startsWith(PAIRS + ":2: cannot read \"ac\"");
+
+            OutputFile.writeString(project.resolve(PAIRS), "a b\na x\n");
+            assertThat(watch.grade().refused()).singleElement().asString().contains(":2:", "The question has no x");
         }
     }
 
