@@ -130,20 +130,25 @@ final class RunCommand implements Callable<Integer> {
                     "an algorithm, nodes, faults and options that it can run with",
                     "see synod run --help and synod list; compile an algorithm of your own first, or name its --classpath");
         }
+        Optional<OutsideModelRun> outside =
+                OutsideModelRun.of(simulation, () -> new SpecFolders(List.of(new SpecsOption().folder(List.of(algorithm)))));
+        if (split == null) {
+            // Merged logs may have the events in another order.
+            outside.ifPresent(run -> run.notes().forEach(simulation::note));
+        }
         long start = System.nanoTime();
         SimulationResult<?> result = record(simulation);
         tell(result, simulation, used, (System.nanoTime() - start) / 1e9);
         json.result().put("algorithm", algorithm).put("seed", used).put("trace", split == null ? out : split.toString())
                 .setAll(ResultJson.of(result));
-        Optional<OutsideModelRun> outside =
-                OutsideModelRun.of(simulation, () -> new SpecFolders(List.of(new SpecsOption().folder(List.of(algorithm)))));
         outside.ifPresent(run -> {
             run.lines().forEach(console()::println);
             console().flush();
             run.lines().forEach(json.result().putArray("outsideModel")::add);
         });
         boolean isHarmed = result.failure().isPresent() || outside.filter(OutsideModelRun::isHarmed).isPresent();
-        return json.finish((isHarmed ? ExitCode.WRONG : ExitCode.AS_EXPECTED).status());
+        ExitCode unharmed = outside.filter(OutsideModelRun::isUnknown).isPresent() ? ExitCode.UNDECIDED : ExitCode.AS_EXPECTED;
+        return json.finish((isHarmed ? ExitCode.WRONG : unharmed).status());
     }
 
     private PrintWriter console() {

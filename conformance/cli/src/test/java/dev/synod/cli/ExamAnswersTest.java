@@ -2,10 +2,16 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.synod.replay.source.SpecFolders;
+import dev.synod.step.Session;
+import dev.synod.step.StepTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,11 +43,34 @@ class ExamAnswersTest {
     }
 
     @Test
+    void duplicatedMoneyViolatesConservationAndTheStepperOpensAtAViolation() {
+        Path trace = folder.resolve("run.ndjson");
+        String said = CommandRun.of(List.of("run", "chandy-lamport", "--faults", "duplication=0.2", "--seed", 2,
+                "--steps", 60, "--out", trace)).ending(1);
+        StepTarget target = StepTarget.of(trace.toString(), new StepTarget.Options(null, null, null,
+                new SpecFolders(List.of(SPECS)), List.of(), List.of(), null, Map.of(), null));
+        JsonNode view = new Session(target).execute(JsonNodeFactory.instance.objectNode().put("command", "view")).get("view");
+
+        assertThat(said).contains("violated: Conservation").doesNotContain("not evaluated", "never occurred");
+        String invariant = view.at("/trace/failures/0/text").asText().split(" ")[0];
+        assertThat(said).contains("violated: " + invariant + ", first by event " + view.get("step") + ",");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 0, not violated in this run", "400, 3, unknown: this run does not decide"})
+    void clocksAreJudgedAsFarAsTheirHistoryCanBeEvaluated(int steps, int status, String verdict) {
+        assertThat(CommandRun.of(List.of("run", "lamport-clock", "--faults", "duplication=0.3", "--seed", 1,
+                "--steps", steps, "--out", folder.resolve("run.ndjson"))).ending(status))
+                .containsPattern(verdict + ".* ClockCondition");
+    }
+
+    @Test
     void aTraceOutsideTheModelIsUnknownEvenIfNoFaultStruck() {
         Path trace = folder.resolve("run.ndjson");
         List<Object> run = List.of("run", "chang-roberts", "--faults", "loss=0.000001", "--seed", 1, "--out", trace);
 
-        assertThat(CommandRun.of(run).ending(0)).contains("not violated in this run").doesNotContain("stuck");
+        assertThat(CommandRun.of(run).ending(0)).contains("not violated in this run", "never occurred: loss")
+                .doesNotContain("stuck");
         assertThat(CommandRun.of(List.of("replay", trace, "--specs", SPECS)).ending(3)).contains("system model");
 
         Path logs = folder.resolve("logs");

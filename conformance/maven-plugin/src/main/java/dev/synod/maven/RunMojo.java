@@ -63,6 +63,8 @@ public final class RunMojo extends AbstractAlgorithmMojo {
         options().forEach(simulation::option);
         simulation.faults(FaultPlan.parse(faults, simulation.ensemble()));
         Path trace = out != null ? out.toPath() : work().resolve("traces").resolve(provider.name() + ".ndjson");
+        Optional<OutsideModelRun> outside = OutsideModelRun.of(simulation, this::specFolders);
+        outside.ifPresent(run -> run.notes().forEach(simulation::note));
         SimulationResult<?> result;
         try (OutputFile file = OutputFile.open(OutputFile.requireNotSource(trace))) {
             result = simulation.record(file.stream());
@@ -70,13 +72,14 @@ public final class RunMojo extends AbstractAlgorithmMojo {
         }
         getLog().info(provider.name() + ": seed " + used + ", " + Words.of(result.events(), "event"));
         getLog().info("trace: " + Words.path(trace) + "; validate it with: mvn synod:replay -Dsynod.trace=" + Words.shell(trace));
-        Optional<OutsideModelRun> outside = OutsideModelRun.of(simulation, this::specFolders);
         outside.ifPresent(run -> run.lines().forEach(getLog()::warn));
         if (result.failure().isPresent()) {
             throw new MojoFailureException(provider.name() + " failed at " + result.failure().get().node() + " in "
                     + result.failure().get().action() + ": " + result.failure().get().reason());
         } else if (outside.filter(OutsideModelRun::isHarmed).isPresent()) {
             throw new MojoFailureException(provider.name() + " does not tolerate the faults " + faults);
+        } else if (outside.filter(OutsideModelRun::isUnknown).isPresent()) {
+            throw new MojoFailureException("It is unknown whether " + provider.name() + " tolerates the faults " + faults);
         }
     }
 }

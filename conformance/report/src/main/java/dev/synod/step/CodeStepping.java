@@ -1,7 +1,6 @@
 package dev.synod.step;
 
 import dev.synod.engine.State;
-import dev.synod.engine.Variable;
 import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.model.Obstacle;
 import dev.synod.engine.model.Obstacles;
@@ -25,7 +24,6 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -180,15 +178,6 @@ final class CodeStepping<S extends Record, M> implements Stepping {
         }
         code.all(Role.HISTORY).forEach(variable -> values[variable.index()] = null);
         return new State(values);
-    }
-
-    /** Returns a position in which a node has another state, and only the variables of the nodes are known. */
-    Position withProcess(Position from, NodeId node, Record state) {
-        Value[] values = from.state().toArray();
-        code.setProcess(values, ensemble.position(node), code.changes(null, state));
-        Set<Variable> unknown = new HashSet<>(specification().variables().values());
-        code.all(Role.PROCESS).forEach(unknown::remove);
-        return new Position(new State(values), null, unknown);
     }
 
     /** Returns the move for a step of the code, after a restart if its node is down; none if that is down for good. */

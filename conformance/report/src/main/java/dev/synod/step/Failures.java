@@ -25,6 +25,10 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class Failures {
+    /** The keys of a header's source for an invariant that faults outside the system model violate, and for the event. */
+    static final String FAULTS_VIOLATE = "faultsViolate";
+    static final String FAULTS_VIOLATE_AT = "faultsViolateAt";
+
     private static final Duration EACH_INVARIANT = Duration.ofSeconds(2);
 
     private final WalkedTrace walk;
@@ -42,6 +46,7 @@ final class Failures {
     /** Returns the failures, the consequences before the forbidden steps that led to them. */
     static List<Failure> of(WalkedTrace walk, TraceRun run, List<String> invariants, Consumer<String> notes) {
         Failures failures = new Failures(walk, run, notes);
+        failures.addHarmOfFaults();
         failures.addForbiddenSteps();
         failures.addVerdict();
         if (!run.last().isRoot() && (!failures.found.isEmpty() || isCounterexample(walk.header()))) {
@@ -62,6 +67,17 @@ final class Failures {
 
     private static boolean claimsDeadlock(TraceHeader header) {
         return claim(header, "result").equals(Optional.of(ResultKind.DEADLOCK_FAILURE.label()));
+    }
+
+    private void addHarmOfFaults() {
+        Optional<Integer> event = claim(walk.header(), FAULTS_VIOLATE_AT).filter(text -> text.matches("\\d{1,9}"))
+                .map(Integer::valueOf).filter(number -> number <= run.last().events);
+        Optional<String> invariant = claim(walk.header(), FAULTS_VIOLATE);
+        if (event.isPresent() && invariant.isPresent()) {
+            addViolation(invariant.get(), run.after(event.get()));
+            notes.accept("The violation of " + invariant.get() + " is the one that was recorded. A trace has no events for loss and "
+                    + "duplication, so the network and the invariants are shown without them");
+        }
     }
 
     private void addForbiddenSteps() {

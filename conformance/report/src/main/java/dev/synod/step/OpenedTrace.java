@@ -37,6 +37,8 @@ record OpenedTrace(WalkedTrace walk, TraceRun run, List<Failure> failures, Optio
     RunTree.Node start() {
         if (Failures.isCounterexample(walk.header())) {
             return run.last();
+        } else if (walk.header().source().containsKey("outsideModel") && !failures.isEmpty()) {
+            return failures.get(0).node();
         } else if (walk.result().verdict() instanceof Verdict.Diverged || walk.result().verdict() instanceof Verdict.Unknown) {
             return run.lastGood(walk);
         }

@@ -1,32 +1,41 @@
 package dev.synod.step;
 
-import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.model.ModuleSource;
+import dev.synod.explore.observe.Claim;
+import dev.synod.explore.observe.ObservedSpec;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.simulation.SimulationResult;
+import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.manifest.ManifestReader;
+import dev.synod.tlc.manifest.ModelExtras;
 import dev.synod.trace.Value;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * What becomes of an algorithm whose reliable network loses or duplicates messages. Its specification does not explain
- * such a run, so the invariants are evaluated on the states of the code.
+ * such a run, so the invariants are evaluated on the states of the code and of its network.
  *
- * @param lines    what to tell the user
- * @param isHarmed whether an invariant is violated, or the run is stuck
+ * @param lines     what to tell the user
+ * @param isHarmed  whether an invariant is violated, or the run is stuck
+ * @param isUnknown whether no harm was found, but the main invariant was not evaluated on the whole run
+ * @param notes     what the trace's header must say for the stepper to open at the violation
  */
 @NullMarked
-public record OutsideModelRun(List<String> lines, boolean isHarmed) {
+public record OutsideModelRun(List<String> lines, boolean isHarmed, boolean isUnknown, Map<String, String> notes) {
 
-    /** Repeats a simulation and judges it; empty if its faults are within the system model. */
+    /** Runs a simulation and judges it; empty if its faults are within the system model. */
     public static Optional<OutsideModelRun> of(Simulation<?, ?> simulation, Supplier<SpecFolders> specs) {
         if (!(simulation.header().source().get("outsideModel") instanceof Value.Str faults)) {
             return Optional.empty();
@@ -36,53 +45,56 @@ public record OutsideModelRun(List<String> lines, boolean isHarmed) {
                 + faults.value() + ", so this trace cannot show that the code conforms"));
         Subject subject = Subjects.open(new StepTarget.Algorithm(simulation.ensemble(),
                 new StepTarget.Options(null, null, null, specs.get(), List.of(), List.of(), null, Map.of(), null)));
-        boolean isHarmed = judge(simulation, subject, lines);
-        return Optional.of(new OutsideModelRun(List.copyOf(lines), isHarmed));
+        return Optional.of(judge(simulation, subject, lines));
     }
 
-    private static <S extends Record> boolean judge(Simulation<S, ?> simulation, Subject subject, List<String> lines) {
-        Expressions expressions = Expressions.of(subject.specification());
-        Map<String, Expressions.Parsed> holding = new LinkedHashMap<>();
-        subject.invariants().forEach(name -> holding.put(name, expressions.parse(name)));
-        List<String> violations = new ArrayList<>();
-        List<String> unevaluated = new ArrayList<>();
-        Position[] now = {subject.start().position()};
-        SimulationResult<S> result = simulation.run(event -> {
-            now[0] = subject.code().withProcess(now[0], event.node(), event.transition().step().next());
-            holding.values().removeIf(invariant -> {
-                try {
-                    return !BoolValue.truth(invariant.value(null, now[0])) && violations.add("violated: "
-                            + invariant.text() + ", first by event " + event.n() + ", " + event.transition().action().name()
-                            + " at " + event.node());
-                } catch (StepException readsWhatTheCodeLacks) {
-                    return unevaluated.add(invariant.text());
-                }
-            });
+    private static <S extends Record> OutsideModelRun judge(Simulation<S, ?> simulation, Subject subject, List<String> lines) {
+        Path module = subject.specification().module();
+        List<String> main = Optional.of(module.resolveSibling(ManifestReader.FILE_NAME)).filter(Files::exists)
+                .flatMap(ModelExtras::mainOf).map(entry -> List.of(entry.invariant())).orElse(subject.invariants());
+        ModuleSource source = ModuleSource.of(module, SharedModules.library(module, List.of()));
+        ObservedSpec spec = new ObservedSpec(source, simulation.ensemble(), subject.invariants());
+        FaultyRunCheck check = new FaultyRunCheck(spec, simulation.ensemble(), subject.invariants());
+        SimulationResult<S> result = simulation.record(check);
+        check.violated.forEach((name, event) ->
+                lines.add("violated: " + name + ", first by event " + event.n() + ", " + event.action() + " at " + event.node()));
+        Map<String, String> notes = new LinkedHashMap<>();
+        check.violated.entrySet().stream().min(Comparator.comparing(each -> !main.contains(each.getKey()))).ifPresent(shown -> {
+            notes.put(Failures.FAULTS_VIOLATE, shown.getKey());
+            notes.put(Failures.FAULTS_VIOLATE_AT, String.valueOf(shown.getValue().n()));
         });
-        lines.addAll(violations);
+        FaultPlan asked = FaultPlan.parse(Failures.claim(simulation.header(), "faults").orElseThrow());
         // Some algorithms state no goal, and come to rest without one anyway.
         boolean isAtRest = endsWithoutGoal(simulation, result);
-        boolean isStuck = isAtRest && !endsWithoutGoal(simulation, withinModel(simulation));
+        boolean isStuck = isAtRest && !endsWithoutGoal(simulation, withinModel(simulation, asked));
         if (isStuck) {
             lines.add("stuck: after " + Words.of(result.events(), "event")
                     + " no node takes another step; without these faults the run goes on or reaches its goal");
         } else if (isAtRest) {
             lines.add("progress not judged: the run comes to rest without a stated goal, also without these faults");
         }
+        List<String> holding = check.holding.stream().map(Claim::name).toList();
         if (!holding.isEmpty()) {
-            lines.add("not violated in this run: " + String.join(", ", holding.keySet()) + "; try other seeds");
+            lines.add("not violated in this run: " + String.join(", ", holding) + "; try other seeds");
         }
-        if (!unevaluated.isEmpty()) {
-            lines.add("not evaluated, as the nodes' states do not decide them: " + String.join(", ", unevaluated));
+        check.unevaluated.forEach((name, why) -> lines.add("not evaluated: " + name + ", " + why));
+        Map<String, Boolean> isMissing = Map.of("loss", asked.loss() > 0 && !check.hasLost,
+                "duplication", asked.duplication() > 0 && !check.hasDuplicated,
+                "crash", asked.crash() > 0 && result.crashes() == 0, "stops", asked.stops() > 0 && result.stopped().isEmpty());
+        isMissing.entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey).sorted()
+                .forEach(fault -> lines.add("never occurred: " + fault + "; ask for more of it, or try other seeds"));
+        boolean isHarmed = isStuck || !check.violated.isEmpty();
+        boolean isUnknown = !isHarmed && (main.isEmpty() || !holding.containsAll(main));
+        if (isUnknown) {
+            lines.add(main.isEmpty() ? "unknown: no model names an invariant"
+                    : "unknown: this run does not decide " + String.join(", ", main));
         }
-        return isStuck || !violations.isEmpty();
+        return new OutsideModelRun(List.copyOf(lines), isHarmed, isUnknown, notes);
     }
 
-    private static <S extends Record> SimulationResult<S> withinModel(Simulation<S, ?> simulation) {
-        Value.Str written = (Value.Str) Objects.requireNonNull(simulation.header().source().get("faults"));
-        FaultPlan asked = FaultPlan.parse(written.value());
+    private static <S extends Record> SimulationResult<S> withinModel(Simulation<S, ?> simulation, FaultPlan asked) {
         try {
-            return simulation.faults(asked.possible(simulation.ensemble())).run();
+            return simulation.faults(asked.possible(simulation.ensemble())).record(event -> { });
         } finally {
             simulation.faults(asked);
         }

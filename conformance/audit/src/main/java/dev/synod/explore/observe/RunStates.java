@@ -76,6 +76,11 @@ public final class RunStates {
         return claim.read().stream().filter(variable -> states.get(0).find(variable) == null).map(Variable::name).findFirst();
     }
 
+    /** Returns whether a claim reads a history variable. */
+    public boolean readsHistory(Claim claim) {
+        return history.stream().anyMatch(one -> claim.read().contains(one.variable()));
+    }
+
     /** Returns whether the states depend on the messages of the steps. */
     public boolean readsMessages() {
         return !code.all(Role.NETWORK).isEmpty() || !steps.isEmpty();
@@ -105,6 +110,16 @@ public final class RunStates {
             states.add(after(states.get(i), move));
         }
         return common;
+    }
+
+    /** Returns the state after a step, which becomes the initial one. So a long run needs no memory, but has no log of steps. */
+    public State advance(Move<?> move) {
+        follow(List.of(move));
+        moves.clear();
+        changes.clear();
+        networks.remove(0);
+        states.remove(0);
+        return states.get(0);
     }
 
     /** Returns a state in which the processes have other states, given in the order of the nodes. */

@@ -37,14 +37,21 @@ public final class SimulatedMoves {
         return moves;
     }
 
-    private static <S extends Record> Move<S> move(Ensemble<?, ?> instance, StepEvent<S> event, @Nullable Network network) {
+    private static Move<?> move(Ensemble<?, ?> instance, StepEvent<?> event, @Nullable Network network) {
+        return network == null ? move(instance, event, List.of(), List.of())
+                : move(instance, event, taken(instance, event, network),
+                        instance.letters(instance.position(event.node()), event.transition()));
+    }
+
+    /** Returns a step whose messages are known. */
+    public static <S extends Record> Move<S> move(Ensemble<?, ?> instance, StepEvent<S> event, List<Letter> taken,
+            List<Letter> sent) {
         int node = instance.position(event.node());
         Ways.Kind kind = event.transition().action().isEnvironment() ? Ways.Kind.CRASH : Ways.Kind.HONEST;
         if (instance.machines().get(node).traitorAction().filter(action -> action.name().equals(event.action())).isPresent()) {
             kind = Ways.Kind.TREASON;
         }
-        return new Move<>(node, event.before(), network == null ? List.of() : taken(instance, event, network), event.transition(), kind,
-                network == null ? List.of() : instance.letters(node, event.transition()));
+        return new Move<>(node, event.before(), taken, event.transition(), kind, sent);
     }
 
     private static List<Letter> taken(Ensemble<?, ?> instance, StepEvent<?> event, Network network) {

@@ -15,6 +15,7 @@ import dev.synod.runtime.system.Chance;
 import dev.synod.runtime.trace.EventSink;
 import dev.synod.runtime.trace.StepEvent;
 import dev.synod.runtime.trace.VectorClock;
+import dev.synod.runtime.traffic.TrafficSink;
 import dev.synod.runtime.values.NodeId;
 import dev.synod.runtime.values.Sets;
 import java.util.ArrayDeque;
@@ -331,6 +332,11 @@ final class Run<S extends Record, M> {
         node.clock = clock;
         taken.get(transition.action().name())[0]++;
         List<Letter> travelling = spoils && now < faultsEnd ? spoiled(leaving) : leaving;
+        if (sink instanceof TrafficSink<?> observer) {
+            telling = true;
+            observer.traffic(letters, leaving, travelling);
+            telling = false;
+        }
         if (reliable) {
             network = network.step(node.index, letters, travelling);
         }
