@@ -60,7 +60,7 @@ class ExamAnswersTest {
     @CsvSource({"20, 0, not violated in this run", "400, 3, unknown: this run does not decide"})
     void clocksAreJudgedAsFarAsTheirHistoryCanBeEvaluated(int steps, int status, String verdict) {
         assertThat(CommandRun.of(List.of("run", "lamport-clock", "--faults", "duplication=0.3", "--seed", 1,
-                "--steps", steps, "--out", folder.resolve("run.ndjson"))).ending(status))
+                "--option", "events=1000", "--steps", steps, "--out", folder.resolve("run.ndjson"))).ending(status))
                 .containsPattern(verdict + ".* ClockCondition");
     }
 

@@ -1,5 +1,6 @@
 package dev.synod.step;
 
+import dev.synod.engine.library.Library;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -49,26 +51,39 @@ final class BoundedExpression {
 
     /** Returns the value at a node, or throws a {@link StepException}. */
     Result at(RunTree.Node node) {
+        return node.isRoot() ? new Result(exact.value(node), null) : at(node.before(), node.position(), parsed -> parsed.value(node));
+    }
+
+    /** Returns the value at a position, or over the step to it. */
+    Result at(@Nullable Position before, Position now) {
+        return at(before, now, parsed -> parsed.value(before, now));
+    }
+
+    private Result at(@Nullable Position before, Position now, Function<Expressions.Parsed, Value> valueOf) {
         try {
-            return new Result(exact.value(node), null);
+            return new Result(valueOf.apply(exact), null);
         } catch (StepException e) {
-            if (!(e.getCause() instanceof EvalException.NotEnumerable) || node.isRoot()) {
+            if (!(e.getCause() instanceof EvalException.NotEnumerable)) {
                 throw e;
             }
-            return withinBound(node).orElseThrow(() -> e);
+            return withinBound(bound(before, now), valueOf).orElseThrow(() -> e);
         }
     }
 
-    private Optional<Result> withinBound(RunTree.Node node) {
-        long largest = Stream.of(node.before(), node.position()).filter(Objects::nonNull)
+    /** Returns a number above those of the expression and of some positions. */
+    long bound(@Nullable Position before, Position now) {
+        long largest = Stream.of(before, now).filter(Objects::nonNull)
                 .mapToLong(position -> largest(Arrays.asList(position.state().toArray()))).max().orElse(0);
-        long bound = Math.max(LEAST_BOUND, 2 * Long.highestOneBit(Math.max(largest, largestLiteral()) + 1));
+        return Math.max(LEAST_BOUND, 2 * Long.highestOneBit(Math.max(largest, largestLiteral()) + 1));
+    }
+
+    private Optional<Result> withinBound(long bound, Function<Expressions.Parsed, Value> valueOf) {
         if (bound > MOST_BOUND) {
             return Optional.empty();
         }
         try {
-            Value value = upTo(bound).value(node);
-            return value.equals(upTo(bound + 1).value(node)) ? Optional.of(new Result(value, "Nat and Int are cut off at " + bound))
+            Value value = valueOf.apply(upTo(bound));
+            return value.equals(valueOf.apply(upTo(bound + 1))) ? Optional.of(new Result(value, "Nat and Int are cut off at " + bound))
                     : Optional.empty();
         } catch (StepException e) {
             // The error may be one of the bound, such as a CHOOSE that finds nothing below it.
@@ -77,12 +92,17 @@ final class BoundedExpression {
     }
 
     private Expressions.Parsed upTo(long bound) {
-        return bounded.computeIfAbsent(bound, key -> exact.with(definition -> {
+        return bounded.computeIfAbsent(bound, key -> exact.with(cutOff(bound)));
+    }
+
+    /** Returns Nat and Int up to a bound. */
+    static Library cutOff(long bound) {
+        return definition -> {
             if (!definition.builtIn() || !Set.of("Nat", "Int").contains(definition.name())) {
                 return null;
             }
             return arguments -> Sets.interval(IntValue.of(definition.name().equals("Nat") ? 0 : -bound), IntValue.of(bound));
-        }));
+        };
     }
 
     private long largestLiteral() {

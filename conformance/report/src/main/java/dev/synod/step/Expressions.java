@@ -219,7 +219,7 @@ final class Expressions {
     }
 
     /** Removes the places in the generated module, which the user has never seen. */
-    private static String withoutOwnPlaces(String message) {
+    static String withoutOwnPlaces(String message) {
         return message.replaceAll("line \\d+, col \\d+ to line \\d+, col \\d+ of module SynodReplay_Loaded_\\w+", "")
                 .replaceAll("(?:\\(?(?:at |in )?)?\\S*SynodReplay_Loaded_\\w+(?:\\.tla)?(?::\\d+)*\\)?:?", "")
                 .replaceAll(" at line \\d+, column \\d+", "").replaceAll("\\s+", " ").strip();

@@ -6,9 +6,7 @@ import dev.synod.engine.value.Value;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.runtime.simulation.ManualRun;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +20,6 @@ import org.jspecify.annotations.Nullable;
 record Position(State state, @Nullable ManualRun<?, ?> machines, Set<Variable> unknown) {
     Position(State state) {
         this(state, null, Set.of());
-    }
-
-    /** Returns what is equal for positions with the same future, given that messages may arrive again. */
-    Object key() {
-        return machines == null ? state : List.of(state, unknown, machines.states(), machines.network(), machines.down(),
-                machines.messages().stream().map(ManualRun.Message::letter).collect(Collectors.toSet()));
     }
 
     /** Returns the position after a step that the specification does not explain. What the partial state lacks becomes unknown. */

@@ -18,6 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Looks for a path to a goal in random runs, which get far deeper than a breadth-first search, and shortens it. */
 @NullMarked
@@ -37,6 +38,7 @@ final class RandomPaths {
     private final BiPredicate<Position, Position> isGoal;
     private final Supplier<Optional<List<Move>>> attempts;
     private int runs;
+    private @Nullable FailedMachineException failure;
 
     /**
      * Prepares a search.
@@ -79,9 +81,15 @@ final class RandomPaths {
         runs++;
         try {
             return attempts.get();
-        } catch (FailedMachineException | StepException reportedByTheBreadthFirstSearch) {
+        } catch (FailedMachineException e) {
+            failure = e;
             return Optional.empty();
         }
+    }
+
+    /** Returns how the code has failed in some run, if it has. */
+    Optional<FailedMachineException> failure() {
+        return Optional.ofNullable(failure);
     }
 
     private <S extends Record> Supplier<Optional<List<Move>>> ofCode(CodeStepping<?, ?> code, ManualRun<S, ?> start) {

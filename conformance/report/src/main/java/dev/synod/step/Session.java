@@ -48,6 +48,7 @@ public final class Session {
     private Slides slides;
     private Cursor cursor;
     private Watches watches;
+    private SearchForm form;
     private List<String> stamps;
     /** Counts the loads, so that the page knows when the sources have changed. */
     private int loads;
@@ -68,6 +69,7 @@ public final class Session {
 
     private void show(StepTarget opened, Display asked, Subject subject, RunTree.Node node, Watches watched) {
         slides = Limits.call(Limits.REQUEST, () -> new Slides(subject, watched, asked));
+        form = Limits.call(Limits.REQUEST, () -> SearchForm.of(subject));
         subject.sources().showMethods(asked.code());
         target = opened;
         display = asked;
@@ -101,8 +103,7 @@ public final class Session {
             }
             if (command.equals("find")) {
                 // Only now, because the search and the view cannot evaluate at the same time.
-                search = new PathSearch(cursor.subject.stepping(), cursor.node.position(), watches.parse(request.path("text").asText()),
-                        Math.max(1, request.path("limit").asInt()));
+                search = find(request);
             }
         } catch (StepException | SpecException | FailedMachineException | UnusableInputException e) {
             answer.put("error", e.getMessage());
@@ -116,9 +117,24 @@ public final class Session {
         return answer.put("loads", loads).put("broken", broken);
     }
 
+    private PathSearch find(JsonNode request) {
+        Expressions.Parsed goal = watches.parse(request.path("text").asText());
+        String bounds = request.path("bounds").asText(form.bounds());
+        BoundedQuestion question;
+        try {
+            question = Limits.call(Limits.REQUEST, () -> new BoundedQuestion(cursor.subject.specification(), goal, bounds));
+        } catch (StepException e) {
+            throw new StepException("Correct the bounds. " + e.getMessage());
+        }
+        Duration time = Duration.ofSeconds(Math.max(1, request.path("seconds").asInt(Integer.MAX_VALUE)));
+        return new PathSearch(cursor.subject, cursor.node, goal, question,
+                new PathSearch.Effort(Math.max(1, request.path("limit").asInt()), time));
+    }
+
     private ObjectNode view(JsonNode request, ObjectNode answer) {
         ObjectNode view = new SessionView(cursor, watches).json(request.path("filter").asText(), request.path("offset").asInt())
-                .put("hasEarlier", !earlier.isEmpty());
+                .put("hasEarlier", !earlier.isEmpty()).put("bounds", form.bounds());
+        form.goals().forEach(view.putArray("goals")::add);
         if (!request.path("lecture").asBoolean() || cursor.node.isRoot()) {
             return view.set("picture", slides.picture(cursor.node));
         }

@@ -4,22 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Questions of the form "can this happen?", each of which <i>Find a path</i> answers with a short run. */
+/** Questions of the form "can this happen?", each of which <i>Find a path</i> answers. */
 @NullMarked
 @Tag("sweep")
 class ExamQuestionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
         paxos; 3; \\E a \\in Node : learned[a] # NONE
+        paxos; 3; Chosen # {}
         paxos; 5; \\E a \\in Node : learned[a] # NONE
         paxos; 3; \\E a, b, c \\in Node : a # b /\\ vBal[a] = vBal[b] /\\ vVal[a] = "X" /\\ vVal[c] = "Y"
         paxos; 5; \\E a, b, c \\in Node : a # b /\\ vBal[a] = vBal[b] /\\ vVal[a] = "X" /\\ vVal[c] = "Y"
@@ -45,11 +49,47 @@ class ExamQuestionsTest {
         assertThat(user.step()).isLessThan(12 * nodes);
     }
 
+    /** A question whose instance is too large stays unknown, and none gets the wrong answer. */
+    @Tag("deep")
+    @ParameterizedTest
+    @CsvFileSource(resources = "/exam-questions.csv", delimiter = ';', quoteCharacter = '`')
+    void isAnsweredWithYesOrNo(String algorithm, @Nullable String option, String right, String goal) throws Exception {
+        Map<String, String> settings = option == null ? Map.of() : Map.of(option.split("=")[0], option.split("=")[1]);
+        User user = new User(Targets.mutant(algorithm, null, settings));
+        boolean isTooLarge = algorithm.equals("chandy-lamport");
+        Duration start = ProcessHandle.current().info().totalCpuDuration().orElseThrow();
+
+        String answer = user.find(goal, isTooLarge ? 10_000 : 10_000_000);
+
+        Duration spent = ProcessHandle.current().info().totalCpuDuration().orElseThrow().minus(start);
+        System.out.printf("%.1f CPU-s, %s: %s%n", spent.toMillis() / 1e3, algorithm, answer);
+        if (right.equals("yes")) {
+            assertThat(answer).startsWith("Found");
+            assertThat(user.value(goal)).isEqualTo("TRUE");
+        } else {
+            assertThat(answer).startsWith(isTooLarge ? "Unknown" : "Not reachable");
+        }
+    }
+
+    @Test
+    void whatTheSpecificationRulesOutIsUnknownForAMutant() throws InterruptedException {
+        User user = new User(Targets.mutant("chang-roberts", "letsSmallerIdentitiesPass", Map.of()));
+
+        assertThat(user.find("status.p1 = \"lost\"", 1_000)).startsWith("Unknown").contains("for this code");
+    }
+
+    @Test
+    void theBoundsHaveTheSizesOfAModelButNotItsScript() {
+        assertThat(new User(Targets.of("paxos")).view.get("bounds").asText())
+                .isEqualTo("Learner <- {\"p3\"}; Nat <- 0..0; Proposer <- {\"p1\", \"p2\"}");
+        assertThat(new User(Targets.of("pbft")).view.get("bounds").asText()).isEqualTo("Nat <- 0..1");
+    }
+
     @Test
     void aSearchGoesOnFromTheUsersState() throws InterruptedException {
         User user = new User(Targets.of("synod")).take("TryNewBallot p1 0)").take("SendNextBallot").send("drop", "index", 0);
 
-        assertThat(user.find("outcome.p1 # BLANK /\\ lastTried.p1 = 0", 100_000)).contains("random run");
+        assertThat(user.find("outcome.p1 # BLANK /\\ lastTried.p1 = 0", 100_000)).startsWith("Found");
         assertThat(user.value("outcome.p1 # BLANK")).isEqualTo("TRUE");
     }
 

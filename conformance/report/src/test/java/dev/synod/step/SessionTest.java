@@ -70,11 +70,26 @@ class SessionTest {
     void aSearchSaysUnreachableOnlyIfItHasTriedEverything() throws IOException, InterruptedException {
         User finite = new User(Targets.of(Targets.counter(folder, "Init == x = 0\nNext == x' \\in {(x + 1) % 9, (x + 3) % 9}")));
         assertThat(finite.find("x = 10", 100)).startsWith("Not reachable").contains("9 states");
-        assertThat(finite.find("x = 8", 3)).startsWith("Unknown");
+        assertThat(finite.find("x = 10", 3)).startsWith("Unknown");
         assertThat(finite.find("x = 7", 100)).isEqualTo("Found after 3 steps.");
         assertThat(finite.find("x' < x", 100)).isEqualTo("Found after 1 step.");
         assertThat(finite.find("x", 100)).startsWith("Unknown");
-        assertThat(bank().find("balance[a1] > 5", 100)).startsWith("Unknown").contains("Deposit");
+        assertThat(bank().find("balance[a1] > 5", 100)).isEqualTo("Found after 1 step.");
+    }
+
+    @Test
+    void anAnswerNamesItsBoundsAndStartsFromTheUsersState() throws IOException, InterruptedException {
+        User user = new User(Targets.of(Targets.counter(folder, "Init == x = 0\nNext == \\E n \\in Nat : n > x /\\ x' = n\nBig == x > 7")));
+        assertThat(user.view.get("goals").toString()).contains("Big").doesNotContain("Next");
+        assertThat(user.find("Big", 100, "bounds", "Nat <- 0..5")).startsWith("Not reachable").contains("Nat <- 0..5", "6 states");
+        assertThat(user.find("Big", 100, "bounds", "Nat <- 0..8")).isEqualTo("Found after 1 step.");
+        assertThat(user.find("x = 3", 100)).startsWith("Not reachable").contains("cut off at 16");
+        assertThat(user.find("x = 9", 100, "bounds", "Nat <- 0..5")).startsWith("Unknown").contains("Step 1", "outside the bounds");
+        assertThat(user.find("x = 9", 100, "bounds", "x < 5")).startsWith("Unknown").contains("outside the bounds");
+        assertThat(user.find("x = 9 /\\ <<1>>[x] = 1", 100)).contains("domain").doesNotContain("raise");
+        for (String bounds : List.of("Net <- 0..5", "Next <- FALSE", "Nat <- x", "Nat <-", "1), (2")) {
+            assertThat(user.find("x = 9", 100, "bounds", bounds)).startsWith("Correct the bounds");
+        }
     }
 
     @Test
@@ -197,7 +212,7 @@ class SessionTest {
     void aSearchSendsADroppedMessageAgain() throws InterruptedException {
         User user = new User(Targets.of("synod")).take("TryNewBallot p1 0)").take("SendNextBallot");
         IntStream.range(0, 3).forEach(message -> user.send("drop", "index", 0));
-        assertThat(user.find("nextBal.p2 = 0", 1_500)).isEqualTo("Found after 2 steps.");
+        assertThat(user.find("nextBal.p2 = 0", 1_500)).startsWith("Found after 2 steps");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Sends a session the commands that the page would send. */
 final class User {
@@ -51,8 +52,8 @@ final class User {
         return answer.has("value") ? answer.get("value").asText() : answer.get("error").asText();
     }
 
-    String find(String predicate, int limit) throws InterruptedException {
-        send("find", "text", predicate, "limit", limit);
+    String find(String predicate, int limit, Object... more) throws InterruptedException {
+        send("find", Stream.concat(Stream.of("text", predicate, "limit", limit), Stream.of(more)).toArray());
         while (answer.has("search")) {
             Thread.sleep(5);
             send("poll");

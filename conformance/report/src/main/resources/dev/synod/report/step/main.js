@@ -42,7 +42,7 @@ function Stepper({ shown, send }) {
       h("div", null, trace && trace.divergence ? h(Rejected, { divergence: trace.divergence, module: sources.module }) : null, h(Choices, parts), h(Actions, parts)),
       h("div", null, h(Run, parts), view.picture ? h(Panel, { name: "drawn", title: "Picture" }, h(SpecPicture, { picture: view.picture })) : null,
         view.network ? h(NetworkView, parts) : null),
-      h("div", null, view.step < 0 ? null : h(CurrentState, parts), h(ExpressionTool, parts), h(SearchTool, { search: shown.search, send }))),
+      h("div", null, view.step < 0 ? null : h(CurrentState, parts), h(ExpressionTool, parts), h(SearchTool, { view, search: shown.search, send }))),
     view.step < 0 ? null : h(StepSource, parts),
     view.notes.map((note) => h("p", { key: note, class: "note" }, note + ".")),
     h("p", { class: "note keys" }, [["\u2190", "back"], ["\u2192", "forward"], ["s", "steps"], ["/", "filter"], ["a", "actions"], ["m", "messages"], ["e", "expression"],

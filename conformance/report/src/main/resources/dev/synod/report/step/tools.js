@@ -22,11 +22,15 @@ function ExpressionTool({ view, send }) {
 }
 
 /** Takes random steps, or searches for a state. */
-function SearchTool({ search, send }) {
+function SearchTool({ view, search, send }) {
   return h(Panel, { name: "explore", title: "Search" },
-    h("form", { class: "line-form find", onSubmit: submitted(({ text, limit }) => send("find", { text, limit: Number(limit) })) },
-      h("input", { name: "text", id: "goal", required: true, autocomplete: "off", spellcheck: false, "aria-label": "Find a path to", placeholder: "Find a path to a predicate" }),
-      h("label", null, "states ", h("input", { name: "limit", type: "number", min: 1, max: 100000000, defaultValue: 100000 })),
+    h("form", { class: "line-form find", onSubmit: submitted(({ text, bounds, limit, seconds }) => send("find", { text, bounds, limit: Number(limit), seconds: Number(seconds) })) },
+      h("input", { name: "text", id: "goal", list: "goals", required: true, autocomplete: "off", spellcheck: false, "aria-label": "Find a path to", placeholder: "Find a path to a predicate" }),
+      h("datalist", { id: "goals" }, view.goals.map((goal) => h("option", { key: goal, value: goal }))),
+      h("label", { class: "line-form bounds" }, "bounds ", h("input", { key: view.bounds, name: "bounds", defaultValue: view.bounds, autocomplete: "off", spellcheck: false,
+        placeholder: "Name <- set; predicate" })),
+      h("label", null, "states ", h("input", { name: "limit", type: "number", min: 1, max: 100000000, defaultValue: 10000000 })),
+      h("label", null, "seconds ", h("input", { name: "seconds", type: "number", min: 1, max: 600, defaultValue: 20 })),
       h("button", { disabled: Boolean(search) }, "Find a path")),
     search ? h("p", { class: "progress" }, h("progress", { value: search.states, max: search.limit }), " " + plural(search.states, "state") + " ",
       h("button", { type: "button", id: "cancel", onClick: () => send("cancel") }, "Cancel")) : null,

@@ -1,0 +1,153 @@
+package dev.synod.step;
+
+import dev.synod.engine.Engine;
+import dev.synod.engine.State;
+import dev.synod.engine.TemporalFormula.Part;
+import dev.synod.engine.TemporalFormula.When;
+import dev.synod.engine.checks.LoadRequest;
+import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.library.Library;
+import dev.synod.engine.model.Behaviour;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModelLoader;
+import dev.synod.engine.value.Atom;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Value;
+import dev.synod.replay.engine.specification.LoadedSpecification;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Symbol;
+import dev.synod.spec.resolved.Symbol.Declared;
+import dev.synod.tlc.Configuration.Keyword;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Turns "can this happen?" into a model for the engine: it starts in the user's state, and claims that the goal is
+ * never true. Semicolons separate the bounds. Each is {@code Name <- value}, or a constraint on states or steps.
+ */
+@NullMarked
+final class BoundedQuestion {
+    private static final Pattern REPLACEMENT = Pattern.compile("(\\w+)\\s*<-(.*)");
+
+    /** The bounds as the user wrote them. */
+    final List<String> bounds;
+    /** A sentence for each thing that the goal names and the bounds cut away, which may be why it is never true. */
+    final List<String> cautions = new ArrayList<>();
+    private final LoadedSpecification specification;
+    private final Engine written;
+    private final Expr goal;
+    private final List<Expr> constraints = new ArrayList<>();
+    private final Map<String, Value> constants;
+    private final Map<Definition.Source, Value> definitions = new HashMap<>();
+
+    /** Reads the bounds, or throws a {@link StepException}. */
+    BoundedQuestion(LoadedSpecification specification, Expressions.Parsed asked, String text) {
+        this.specification = specification;
+        bounds = Stream.of(text.split(";")).map(String::strip).filter(bound -> !bound.isEmpty()).toList();
+        List<Matcher> forms = bounds.stream().map(REPLACEMENT::matcher).toList();
+        StringBuilder tuple = new StringBuilder("<<(\n" + asked.text() + "\n)");
+        for (int i = 0; i < bounds.size(); i++) {
+            tuple.append(", (\n").append(forms.get(i).matches() ? forms.get(i).group(2) : bounds.get(i)).append("\n)");
+        }
+        // The formulas of one model must come from one parse.
+        Expressions.Parsed all = bounds.isEmpty() ? asked : Expressions.of(specification).parse(tuple + ">>");
+        List<Expr> parts = bounds.isEmpty() ? List.of(all.expr()) : all.expr().parts();
+        if (parts.size() != bounds.size() + 1) {
+            throw new StepException("Write each as Name <- value or as a predicate, with semicolons between them.");
+        }
+        written = all.engine();
+        goal = parts.get(0);
+        constants = new HashMap<>(written.constants());
+        for (int i = 0; i < bounds.size(); i++) {
+            if (forms.get(i).matches()) {
+                replace(forms.get(i).group(1), parts.get(i + 1), List.of(asked.text().split("\\W+")));
+            } else {
+                constraints.add(parts.get(i + 1));
+            }
+        }
+    }
+
+    private void replace(String name, Expr by, List<String> wordsOfGoal) {
+        Symbol symbol = written.spec().names().get(name);
+        if (symbol == null || symbol.arity() > 0 || symbol.level().max(by.level()) != Level.CONSTANT) {
+            throw new StepException(name + " cannot be replaced. Both sides of <- must be constant, and the left one "
+                    + "a name of the module without parameters.");
+        }
+        Value value = new Expressions.Parsed(name, written, by).value(null, written.unknown());
+        Value before = symbol instanceof Definition definition ? definitions.put(definition.source(), value)
+                : constants.put(name, value);
+        if (wordsOfGoal.contains(name)) {
+            cautions.add(name + " is replaced in the goal too.");
+        }
+        if (before instanceof SetValue whole && whole.isEnumerable() && value instanceof SetValue part) {
+            whole.forEach(element -> {
+                if (element instanceof Atom atom && wordsOfGoal.contains(atom.text()) && !part.contains(atom)) {
+                    cautions.add("The goal names " + atom.text() + ", which the bounds take out of " + name + ".");
+                }
+            });
+        }
+    }
+
+    /** Returns whether the bounds give a name another meaning. */
+    boolean replaces() {
+        return constraints.size() < bounds.size();
+    }
+
+    /** Returns the model, with further meanings of operators that the bounds leave alone. */
+    Model model(State from, Library further) {
+        Map<Definition.Source, Value> values = new HashMap<>(definitions);
+        List<Expr> initial = new ArrayList<>();
+        for (Declared variable : written.spec().variables()) {
+            Definition present = constant(variable.name());
+            values.put(present.source(), from.get(Objects.requireNonNull(written.variable(variable))));
+            initial.add(apply(Builtin.EQUAL, Exprs.name(variable), Exprs.name(present)));
+        }
+        Library given = source -> {
+            Value value = values.get(source);
+            return value == null ? null : arguments -> value;
+        };
+        LoadRequest request = specification.formulas().request()
+                .naming(Keyword.CONSTRAINT, specification.configuration().constraints())
+                .naming(Keyword.ACTION_CONSTRAINT, specification.configuration().actionConstraints());
+        // A symmetry or a view need not preserve the goal.
+        for (Keyword unwanted : List.of(Keyword.INVARIANT, Keyword.PROPERTY, Keyword.SYMMETRY, Keyword.VIEW)) {
+            request = request.naming(unwanted, List.of());
+        }
+        Model own = ModelLoader.of(written.spec(), constants, written.atoms())
+                .with(given.or(further).or(written.library())).mutant(written.spec(), request.configuration());
+        Engine engine = own.engine();
+        List<Expr> ofStates = new ArrayList<>(own.constraints());
+        List<Expr> ofSteps = new ArrayList<>(own.actionConstraints());
+        constraints.forEach(constraint -> (constraint.level() == Level.ACTION ? ofSteps : ofStates).add(constraint));
+        When when = goal.level() == Level.ACTION ? When.STEP : When.ALWAYS;
+        Part never = new Part(when, apply(Builtin.NOT, goal), engine.top(), List.of());
+        List<Item> start = initial.stream().map(equation -> new Item(equation, engine.top())).toList();
+        return new Model(engine, new Behaviour(start, own.behaviour().next(), null), own.actions(),
+                List.of(new Model.Check("the goal", never)), List.of(), List.of(), ofStates, ofSteps, null, List.of(),
+                false);
+    }
+
+    /** Returns a new name, whose value a library gives. */
+    private Definition constant(String variable) {
+        String name = "current " + variable;
+        Definition.Source source = new Definition.Source("the stepper", name, true);
+        Definition made = new Definition(name, Definition.Kind.OPERATOR, source, List.of(), false, goal.position());
+        made.define(apply(Builtin.FALSE), List.of());
+        return made;
+    }
+
+    private Expr apply(Builtin operator, Expr... operands) {
+        return new Expr.Op(operator, List.of(operands), goal.position());
+    }
+}
