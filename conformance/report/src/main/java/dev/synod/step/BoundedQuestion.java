@@ -1,12 +1,15 @@
 package dev.synod.step;
 
 import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.TemporalFormula.Part;
 import dev.synod.engine.TemporalFormula.When;
 import dev.synod.engine.checks.LoadRequest;
+import dev.synod.engine.compile.Context;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.library.Library;
+import dev.synod.engine.library.Operator;
 import dev.synod.engine.model.Behaviour;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelLoader;
@@ -34,11 +37,12 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Turns "can this happen?" into a model for the engine: it starts in the user's state, and claims that the goal is
- * never true. Semicolons separate the bounds. Each is {@code Name <- value}, or a constraint on states or steps.
+ * never true. Semicolons separate the bounds. Each is {@code Name <- value}, {@code Name(x, y) <- value}, or a
+ * constraint on states or steps.
  */
 @NullMarked
 final class BoundedQuestion {
-    private static final Pattern REPLACEMENT = Pattern.compile("(\\w+)\\s*<-(.*)");
+    private static final Pattern REPLACEMENT = Pattern.compile("(\\w+)\\s*(\\([\\w\\s,]+\\)|)\\s*<-(.*)");
 
     /** The bounds as the user wrote them. */
     final List<String> bounds;
@@ -49,7 +53,7 @@ final class BoundedQuestion {
     private final Expr goal;
     private final List<Expr> constraints = new ArrayList<>();
     private final Map<String, Value> constants;
-    private final Map<Definition.Source, Value> definitions = new HashMap<>();
+    private final Map<Definition.Source, Operator> definitions = new HashMap<>();
 
     /** Reads the bounds, or throws a {@link StepException}. */
     BoundedQuestion(LoadedSpecification specification, Expressions.Parsed asked, String text) {
@@ -58,7 +62,10 @@ final class BoundedQuestion {
         List<Matcher> forms = bounds.stream().map(REPLACEMENT::matcher).toList();
         StringBuilder tuple = new StringBuilder("<<(\n" + asked.text() + "\n)");
         for (int i = 0; i < bounds.size(); i++) {
-            tuple.append(", (\n").append(forms.get(i).matches() ? forms.get(i).group(2) : bounds.get(i)).append("\n)");
+            Matcher form = forms.get(i);
+            String part = form.matches() ? "LET Synod_Bound" + form.group(2) + " == " + form.group(3) + "\nIN TRUE"
+                    : bounds.get(i);
+            tuple.append(", (\n").append(part).append("\n)");
         }
         // The formulas of one model must come from one parse.
         Expressions.Parsed all = bounds.isEmpty() ? asked : Expressions.of(specification).parse(tuple + ">>");
@@ -70,26 +77,34 @@ final class BoundedQuestion {
         goal = parts.get(0);
         constants = new HashMap<>(written.constants());
         for (int i = 0; i < bounds.size(); i++) {
-            if (forms.get(i).matches()) {
-                replace(forms.get(i).group(1), parts.get(i + 1), List.of(asked.text().split("\\W+")));
+            if (forms.get(i).matches() && parts.get(i + 1) instanceof Expr.Let let) {
+                replace(forms.get(i).group(1), let.definitions().get(0), List.of(asked.text().split("\\W+")));
             } else {
                 constraints.add(parts.get(i + 1));
             }
         }
     }
 
-    private void replace(String name, Expr by, List<String> wordsOfGoal) {
+    private void replace(String name, Definition by, List<String> wordsOfGoal) {
         Symbol symbol = written.spec().names().get(name);
-        if (symbol == null || symbol.arity() > 0 || symbol.level().max(by.level()) != Level.CONSTANT) {
+        if (symbol == null || symbol.arity() != by.arity() || symbol.level().max(by.level()) != Level.CONSTANT
+                || (symbol instanceof Declared && by.arity() > 0)) {
             throw new StepException(name + " cannot be replaced. Both sides of <- must be constant, and the left one "
-                    + "a name of the module without parameters.");
+                    + "a constant of the module, or a definition with its parameters.");
         }
-        Value value = new Expressions.Parsed(name, written, by).value(null, written.unknown());
-        Value before = symbol instanceof Definition definition ? definitions.put(definition.source(), value)
-                : constants.put(name, value);
         if (wordsOfGoal.contains(name)) {
             cautions.add(name + " is replaced in the goal too.");
         }
+        if (symbol instanceof Definition operator && by.arity() > 0) {
+            definitions.put(operator.source(), arguments -> value(by, arguments));
+            return;
+        }
+        Value value = new Expressions.Parsed(name, written, by.body()).value(null, written.unknown());
+        if (symbol instanceof Definition definition) {
+            definitions.put(definition.source(), arguments -> value);
+            return;
+        }
+        Value before = constants.put(name, value);
         if (before instanceof SetValue whole && whole.isEnumerable() && value instanceof SetValue part) {
             whole.forEach(element -> {
                 if (element instanceof Atom atom && wordsOfGoal.contains(atom.text()) && !part.contains(atom)) {
@@ -99,6 +114,14 @@ final class BoundedQuestion {
         }
     }
 
+    private Value value(Definition operator, Operator.Arguments arguments) {
+        Context context = written.top();
+        for (int i = 0; i < operator.arity(); i++) {
+            context = context.bind(operator.parameters().get(i), arguments.get(i));
+        }
+        return new Evaluator(written).value(operator.body(), context, written.unknown(), written.unknown()).settled();
+    }
+
     /** Returns whether the bounds give a name another meaning. */
     boolean replaces() {
         return constraints.size() < bounds.size();
@@ -106,17 +129,15 @@ final class BoundedQuestion {
 
     /** Returns the model, with further meanings of operators that the bounds leave alone. */
     Model model(State from, Library further) {
-        Map<Definition.Source, Value> values = new HashMap<>(definitions);
+        Map<Definition.Source, Operator> values = new HashMap<>(definitions);
         List<Expr> initial = new ArrayList<>();
         for (Declared variable : written.spec().variables()) {
             Definition present = constant(variable.name());
-            values.put(present.source(), from.get(Objects.requireNonNull(written.variable(variable))));
+            Value value = from.get(Objects.requireNonNull(written.variable(variable)));
+            values.put(present.source(), arguments -> value);
             initial.add(apply(Builtin.EQUAL, Exprs.name(variable), Exprs.name(present)));
         }
-        Library given = source -> {
-            Value value = values.get(source);
-            return value == null ? null : arguments -> value;
-        };
+        Library given = values::get;
         LoadRequest request = specification.formulas().request()
                 .naming(Keyword.CONSTRAINT, specification.configuration().constraints())
                 .naming(Keyword.ACTION_CONSTRAINT, specification.configuration().actionConstraints());

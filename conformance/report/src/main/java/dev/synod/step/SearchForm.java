@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -54,7 +55,10 @@ record SearchForm(List<String> goals, String bounds) {
         List<String> bounds = new ArrayList<>();
         SmallModel small = code.ensemble().algorithm().smallModel();
         small.bounds().forEach((name, set) -> {
-            if (code.specification().definition(name) != null) {
+            // A set that depends on the state steers the run, like a script.
+            boolean isConstant = Stream.of((name + " " + set).split("\\W+")).map(code.specification()::definition)
+                    .allMatch(used -> used == null || used.level() == Level.CONSTANT);
+            if (isConstant) {
                 bounds.add(name + " <- " + set);
             }
         });

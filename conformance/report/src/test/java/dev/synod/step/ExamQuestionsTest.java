@@ -72,6 +72,20 @@ class ExamQuestionsTest {
     }
 
     @Test
+    void whatATraitorMaySayIsBounded() throws InterruptedException {
+        assertThat(new User(Targets.of("oral-messages")).find("Cardinality(traitors) > 1", 100_000))
+                .startsWith("Not reachable").contains("Sayable(p, n, Q) <- Listened(p, n, Q)");
+    }
+
+    @Test
+    void anAnswerSaysIfTheBoundsExcludeANodeOfTheGoal() throws InterruptedException {
+        String bounds = "Learner <- {}; Proposer <- {}; Nat <- {0}";
+
+        assertThat(new User(Targets.of("paxos")).find("learned.p1 = \"pink\"", 100, "bounds", bounds))
+                .startsWith("Not reachable").contains("names p1, which the bounds take out of Learner");
+    }
+
+    @Test
     void whatTheSpecificationRulesOutIsUnknownForAMutant() throws InterruptedException {
         User user = new User(Targets.mutant("chang-roberts", "letsSmallerIdentitiesPass", Map.of()));
 
