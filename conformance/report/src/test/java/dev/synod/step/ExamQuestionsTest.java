@@ -89,7 +89,7 @@ class ExamQuestionsTest {
     void whatTheSpecificationRulesOutIsUnknownForAMutant() throws InterruptedException {
         User user = new User(Targets.mutant("chang-roberts", "letsSmallerIdentitiesPass", Map.of()));
 
-        assertThat(user.find("status.p1 = \"lost\"", 1_000)).startsWith("Unknown").contains("for this code");
+        assertThat(user.find("status.n1 = \"lost\"", 1_000)).startsWith("Unknown").contains("for this code");
     }
 
     @Test
