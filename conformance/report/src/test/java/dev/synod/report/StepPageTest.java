@@ -172,6 +172,7 @@ class StepPageTest {
         type(".arguments [name=a]", "a2");
         type(".arguments [name=n]", "100", Keys.ENTER);
         press(".moves button", "Deposit(a = a2, n = 100)");
+        type("[name=bounds]", "balance[a1] <= 2; balance[a2] <= 100");
         type("#goal", "balance[a2] = 95", Keys.ENTER);
         browser.untilText(".status", "Found after 3 steps.");
         type("[name=seed]", "7");
