@@ -740,7 +740,7 @@ it says otherwise.
                     null requests, a request with two numbers, and a client that is lied
                     to.
   MCPbftExecuted    view 1 begins with what a replica has executed in view 0.
-  MCPbftFair        the traitor is silent; the client is served in view 1: 358 states.
+  MCPbftFair        the traitor is silent; the client is served in view 1: 102 states.
 
 The whole protocol, with each message on its way: two replicas, of which one may be a
 traitor, one client with one request, a checkpoint after it, and two views: 2,489 states.
