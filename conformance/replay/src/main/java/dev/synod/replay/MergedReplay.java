@@ -261,9 +261,6 @@ final class MergedReplay {
             if (crowded && isDecidedDepthFirst(true) || decided != null) {
                 return decided;
             }
-            if (!refuted && stuck.isHopeless(maxSteps) && lost != null) {
-                return isDecidedDepthFirst(true) ? decided : failed(name, merge, origin, start);
-            }
             if (refuted || tooWide) {
                 return lost != null && crowded && isDecidedDepthFirst(false) ? decided : failed(name, merge, origin, start);
             }
@@ -399,7 +396,7 @@ final class MergedReplay {
             Reached from = places.get(Math.max(0, places.size() - back));
             lost = null;
             Reached found = search(merge, new Reached(from.cut().clone(), from.session().fork()), failed + STRIDE);
-            if (found != null || steps >= allowed || tooWide || lost != null && stuck.isHopeless(maxSteps)) {
+            if (found != null || steps >= allowed || tooWide) {
                 return found;
             }
             if (back >= places.size()) {
@@ -451,10 +448,6 @@ final class MergedReplay {
                     return null;
                 } else if (steps >= allowed) {
                     lost = "not all orders were tried: that takes more than " + maxSteps + " steps "
-                            + ReplayLimits.limit("merge-steps", maxSteps);
-                    return null;
-                } else if (until < Long.MAX_VALUE && stuck.isHopeless(maxSteps)) {
-                    lost = "not all orders were tried, since a line contradicts its own log "
                             + ReplayLimits.limit("merge-steps", maxSteps);
                     return null;
                 }

@@ -16,8 +16,6 @@ import org.jspecify.annotations.NullMarked;
 final class StuckOrder {
     /** Correct logs mostly get past such a place in fewer steps, which take a fraction of a second. */
     private static final int PATIENCE = 2_000;
-    private static final long LEAST_STEPS = 100_000;
-    private static final int SHARE_OF_LIMIT = 20;
 
     /** What an event contradicts, the weakest first. With none, it may only be waiting for the log that is stuck. */
     private enum Evidence { NONE, OTHER_LOG, OWN_LOG, OWN_STATE }
@@ -27,7 +25,6 @@ final class StuckOrder {
     private final Map<Integer, Refusal> byLog = new LinkedHashMap<>();
     private long furthest;
     private long stepsInVain;
-    private boolean contradictsItsNode;
 
     /** Notes that some order explains so many events. Prints the suspect if the search stays stuck. */
     void explained(long events) {
@@ -36,19 +33,9 @@ final class StuckOrder {
             byLog.clear();
             stepsInVain = 0;
         } else if (!byLog.isEmpty() && ++stepsInVain == PATIENCE) {
-            Optional<Suspect> suspect = suspect();
-            contradictsItsNode = suspect.filter(found -> evidence(found) == Evidence.OWN_STATE).isPresent();
-            suspect.ifPresent(found -> System.err.println("still trying other orders of the logs\n"
+            suspect().ifPresent(found -> System.err.println("still trying other orders of the logs\n"
                     + String.join("\n", TraceText.of(found))));
         }
-    }
-
-    /**
-     * Returns whether to stop short of the limit on steps, with the verdict unknown. Reordering hardly ever helps an
-     * event that contradicts only what its own log did to its node's state, but the orders are too many to show that.
-     */
-    boolean isHopeless(long limit) {
-        return contradictsItsNode && stepsInVain >= Math.max(LEAST_STEPS, limit / SHARE_OF_LIMIT);
     }
 
     /** Notes a rejected event. The session needs no copy: if it takes another event, that order is the furthest. */

@@ -131,10 +131,9 @@ class SharedExplanationTest {
 
     @Test
     @Tag("sweep")
-    void aLineThatContradictsItsOwnLogEndsTheSearchEarly() throws IOException {
-        ValidatedTrace trace = validate(repeated("Set a", 50), "Set b 2; Set b 1", repeated("Set c", 50),
-                repeated("Set d", 50));
-        assertThat(trace.verdict()).isInstanceOf(Verdict.Unknown.class);
-        assertThat(text(trace)).contains("a line contradicts its own log", "1.ndjson:3 stops");
+    void aSuspectDoesNotEndTheSearch() throws IOException {
+        ValidatedTrace trace = validate(repeated("Set a", 28), "Set b 2; Set b 1", repeated("Set c", 28),
+                repeated("Set d", 28));
+        assertThat(trace.verdict()).isInstanceOf(Verdict.Diverged.class);
     }
 }
