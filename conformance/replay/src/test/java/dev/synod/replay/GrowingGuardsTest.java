@@ -86,7 +86,14 @@ class GrowingGuardsTest {
     void aGuardThatStillScansIsNamed() {
         assertThat(replay("\\E m \\in sent : m.type = \"propose\" /\\ m.at.slot + 1 = s + 1", 6_000).warnings())
                 .anySatisfy(warning -> assertThat(warning)
-                .contains("m.at.slot + 1 = s + 1 (Slots.tla:8:", "has visited"));
+                .contains("m.at.slot + 1 = s + 1 (Slots.tla:8:", "has visited", "Select elements by an equation"));
+    }
+
+    @Test
+    @Tag("sweep")
+    void aScanForAnArgumentSaysToLogIt() {
+        assertThat(replay("\\E m \\in sent : m.type = \"propose\" /\\ m.at.slot + 1 = s + 1", 3_500, true).warnings())
+                .anySatisfy(warning -> assertThat(warning).contains("has visited", "Log the argument m, or fields"));
     }
 
     /** None of these equations holds of all the elements that matter. */
