@@ -17,9 +17,11 @@ import dev.synod.trace.reader.ForwardingTrace;
 import dev.synod.trace.reader.TraceSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Replays a trace and notes what the page shows of each event: what was logged, which event sent what it received, and
@@ -262,6 +264,8 @@ final class TraceRecord extends ForwardingTrace {
         private final Map<List<String>, Integer> cells = new HashMap<>();
         private final Map<String, Integer> texts = new HashMap<>();
         private final Map<List<String>, String> values = new HashMap<>();
+        /** The functions that begin with an entry that is no message, such as the empty mailbox of node 1. They are no queues. */
+        private final Set<List<String>> tables = new HashSet<>();
         private ArrayNode newCells = NODES.arrayNode();
         private ArrayNode newTexts = NODES.arrayNode();
         private ArrayNode rows = NODES.arrayNode();
@@ -304,8 +308,11 @@ final class TraceRecord extends ForwardingTrace {
         /** Notes that a value may have left a variable or come to it: a message, or in a bag the number of copies of one. */
         private void moved(List<String> path, String before, String after) {
             List<String> around = path.subList(0, path.size() - 1);
+            if (messages.sources().isEmpty() && after != null && !Canonical.isStructured(after)) {
+                tables.add(around);
+            }
             // A message stays in its queue when it moves up.
-            boolean isQueued = count(path.get(path.size() - 1)) > 0;
+            boolean isQueued = count(path.get(path.size() - 1)) > 0 && !tables.contains(around);
             Channel channel = new Channel(isQueued ? around : path, isQueued);
             if (before != null) {
                 gained(channel, before, -1);

@@ -2,19 +2,23 @@ package dev.synod.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.trace.reader.ForwardingTrace;
 import dev.synod.trace.reader.Mapping;
 import dev.synod.trace.reader.TraceSource;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.Map;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +78,31 @@ class TraceRecordTest {
                 """.getBytes(StandardCharsets.UTF_8), "m");
         try (Replayer replayer = Replayer.ofModule(module())) {
             assertSame(replayer, log, TraceFormats.of(mapping, Map.of()), verdict);
+        }
+    }
+
+    @Test
+    void theMailboxesOfNumberedNodesAreNoQueue() throws IOException {
+        Path module = Files.writeString(folder.resolve("Mail.tla"), """
+                ---- MODULE Mail ----
+                VARIABLE box
+                Init == box = [n \\in {1, 2} |-> <<>>]
+                Send(n) == box' = [box EXCEPT ![n] = [type |-> "go"]]
+                Take(n, m) == box' = [box EXCEPT ![n] = <<>>]
+                Next == \\E n \\in {1, 2} : Send(n) \\/ \\E m \\in {box[n]} : Take(n, m)
+                ====
+                """);
+        Path trace = Files.writeString(folder.resolve("mail.ndjson"), """
+                {"format":"synod-trace/1","spec":"Mail","constants":{},"observed":[]}
+                {"n":1,"node":"3","action":"Send","args":{"n":1}}
+                {"n":2,"node":"4","action":"Send","args":{"n":2}}
+                {"n":3,"node":"2","action":"Take","args":{"n":2,"m":{"type":"go"}}}
+                {"n":4,"node":"1","action":"Take","args":{"n":1,"m":{"type":"go"}}}
+                """);
+        try (Replayer replayer = Replayer.ofModule(module); TraceSource source = TraceFormats.OWN.open(trace)) {
+            byte[] index = Base64.getDecoder().decode(TraceRecord.of(source, replayer, 1, 100).index());
+            assertThat(new ObjectMapper().readTree(new GZIPInputStream(new ByteArrayInputStream(index))).get("from"))
+                    .hasToString("[-1,-1,1,0]");
         }
     }
 
