@@ -1,5 +1,6 @@
 package dev.synod.step;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
@@ -25,7 +26,7 @@ final class RunCause {
     private RunCause() {
     }
 
-    /** Explains the current step if it is forbidden, or else the first that is, or else a violated invariant. */
+    /** Explains the current step if it is forbidden, or else the first that is, or else a violated property. */
     static Optional<ObjectNode> of(Cursor cursor, List<RunTree.Node> drawn) {
         Evaluator evaluator = cursor.subject.specification().evaluator();
         boolean isCurrent = !cursor.node.isRoot() && cursor.node.move().forbidden() != null;
@@ -38,15 +39,28 @@ final class RunCause {
             }
         }
         OpenedTrace trace = cursor.subject.trace();
-        Engine engine = evaluator.engine();
-        for (Failure failure : trace == null ? List.<Failure>of() : trace.failures()) {
-            if (engine.spec().names().containsKey(failure.property()) && drawn.contains(failure.node())) {
-                Item invariant = new Item(Model.formula(engine, failure.property()), engine.top());
-                return Optional.of(causes(evaluator, new Guard(invariant, engine.unknown()), failure.node())
+        return trace == null ? Optional.empty() : trace.failures().stream()
+                .filter(failure -> evaluator.engine().spec().names().containsKey(failure.property()))
+                .filter(failure -> drawn.contains(failure.node())).findFirst()
+                .map(failure -> ofViolation(evaluator, trace, failure)
                         .put("step", failure.node().depth).put("conjunct", failure.property()));
+    }
+
+    /** Takes the cause that validation has found. The other invariants are judged only by the stepper. */
+    private static ObjectNode ofViolation(Evaluator evaluator, OpenedTrace trace, Failure failure) {
+        Cause found = trace.walk().validated().causes().getOrDefault(failure.property(), Cause.NONE);
+        if (found.facts().isEmpty()) {
+            Engine engine = evaluator.engine();
+            Item invariant = new Item(Model.formula(engine, failure.property()), engine.top());
+            return causes(evaluator, new Guard(invariant, engine.unknown()), failure.node());
+        }
+        ObjectNode json = TraceJson.of(found, "");
+        for (JsonNode fact : json.get("causes")) {
+            if (fact.get("since") instanceof ObjectNode event) {
+                event.put("n", trace.run().after(event.get("n").asLong()).depth);
             }
         }
-        return Optional.empty();
+        return json;
     }
 
     private static ObjectNode causes(Evaluator evaluator, Guard guard, RunTree.Node last) {

@@ -53,6 +53,22 @@ class OpenedTraceTest {
     }
 
     @Test
+    void aViolatedActionPropertyHasItsCause() throws IOException {
+        Path module = Targets.counter(folder, "Init == x = 0\nNext == x' = (x + 1) % 3\nRises == [][x' > x]_x");
+        Path config = Files.writeString(folder.resolve("Count.cfg"), "INIT Init NEXT Next PROPERTY Rises");
+        Path trace = Files.writeString(folder.resolve("run.ndjson"), """
+                {"format":"synod-trace/1","spec":"Count","constants":{},"observed":[]}
+                {"n":1,"node":"a","action":"Next"}
+                {"n":2,"node":"a","action":"Next"}
+                {"n":3,"node":"a","action":"Next"}
+                {"end":true,"events":3}
+                """);
+        User user = new User(Targets.trace(trace, module, config));
+        assertThat(user.view.at("/run/failure/step").asInt()).isEqualTo(3);
+        assertThat(user.view.at("/run/failure/causes").findValuesAsText("n")).containsExactly("2");
+    }
+
+    @Test
     void aLassoThatTlcPrintedHasItsLoop() throws IOException {
         User user = open("tlc.txt", "State 1: <Init>\nx = 0\n\nState 2: <To>\nx = 1\n\nState 3: <To>\nx = 2\n\nBack to state 2: <To>\n");
         assertThat(user.view.at("/trace/failures/0/text").asText()).contains("steps 2 to 3 repeat forever");
