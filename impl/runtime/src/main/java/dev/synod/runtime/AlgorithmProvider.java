@@ -213,22 +213,18 @@ public interface AlgorithmProvider<S extends Record, M> {
     /**
      * Returns whether the algorithm has reached its goal when its processes are in these states; always false if it goes on for
      * ever. The states of traitors are left out, and in synchronous rounds those of who has crashed.
+     * The audit also calls it with null: a method that then throws no exception states no goal.
      */
     default boolean done(Collection<S> states) {
         return false;
     }
 
     /**
-     * Returns what the audit requires of the loyal nodes that stay up, besides {@link #done}; empty for a service, which is never
-     * done. Override it if the goal depends on the nodes' roles. By default it is {@code done}, if the provider overrides that.
+     * Returns what the audit requires of the loyal nodes that stay up, besides {@link #done}; by default nothing.
+     * Override it if the goal depends on the nodes' roles.
      */
     default Optional<Predicate<Map<NodeId, S>>> goal(List<NodeId> nodes, Options options) {
-        try {
-            boolean stated = getClass().getMethod("done", Collection.class).getDeclaringClass() != AlgorithmProvider.class;
-            return stated ? Optional.of(states -> done(states.values())) : Optional.empty();
-        } catch (NoSuchMethodException e) {
-            throw new AssertionError(e);
-        }
+        return Optional.empty();
     }
 
     /**

@@ -74,7 +74,6 @@ final class ProgressCheck {
     /** The report of a run without progress, for each policy that has one. */
     private final Map<String, String> stuck = new LinkedHashMap<>();
     private final Set<String> reached = new LinkedHashSet<>();
-    private final List<String> untested = new ArrayList<>();
     private int runs;
     private long spent;
     private int mostDown;
@@ -97,15 +96,8 @@ final class ProgressCheck {
         List<String> policies = algorithm.policies().stream().filter(policy -> !excused.contains(policy)).toList();
         int mayBeStuck = algorithm.livelocking().isPresent() ? 0 : policies.size() - 1;
         List<Instance> instances = instances();
-        // A service may override done() to return false. That is excused only once its properties have shown progress.
-        boolean ends = instances.stream().anyMatch(each -> fits(Goal.DONE, each) && endsWithoutFaults(each, seed));
-        List<Goal> goals = ends ? List.of(Goal.values()) : List.of(Goal.PROPERTIES, Goal.REJOINING, Goal.DONE);
-        for (Goal goal : goals) {
+        for (Goal goal : Goal.values()) {
             List<Instance> fitting = instances.stream().filter(instance -> fits(goal, instance)).toList();
-            if (goal == Goal.DONE && !ends && !fitting.isEmpty() && !properties.served().isEmpty()) {
-                untested.add("done(), which is true in no run");
-                continue;
-            }
             for (Instance instance : fitting) {
                 // The policies without progress here. Another setting may need another policy.
                 int failing = 0;
@@ -128,8 +120,7 @@ final class ProgressCheck {
 
     private void passed(List<Instance> instances, List<String> policies, Findings findings) {
         reached.addAll(properties.served());
-        untested.addAll(properties.unchecked());
-        String unchecked = String.join(", ", untested);
+        String unchecked = String.join(", ", properties.unchecked());
         String rest = unchecked.isEmpty() ? "" : "; not checked: " + unchecked;
         if (reached.isEmpty()) {
             findings.omit(Omission.UNSTATED_PROGRESS, "no goal is promised, and no P ~> Q was pending in a run" + rest);
@@ -169,7 +160,8 @@ final class ProgressCheck {
     private boolean fits(Goal goal, Instance instance) {
         int nodes = instance.ensemble().nodes().size();
         return switch (goal) {
-            case DONE -> instance.mostDown().isPresent() && goalOf(instance.ensemble()).isPresent();
+            case DONE -> instance.mostDown().isPresent()
+                    && (!isDoneConstant() || goalOf(instance.ensemble()).isPresent());
             case PROPERTIES -> nodes <= MOST_VALIDATED_NODES && !properties.isEmpty();
             case REJOINING -> instance.mostDown().isPresent() && algorithm.forgetting().isPresent()
                     && nodes == SIZES.get(0) && instance.setting().isEmpty();
@@ -180,12 +172,17 @@ final class ProgressCheck {
         return ensemble.algorithm().goal(ensemble.nodes(), ensemble.options());
     }
 
-    private boolean endsWithoutFaults(Instance instance, long seed) {
-        int nodes = instance.ensemble().nodes().size();
-        return algorithm.policies().stream()
-                .map(policy -> new Schedule(nodes, DELAYS.possible(instance.ensemble()), policy, seed,
-                        STEPS * nodes * nodes, instance.setting()))
-                .anyMatch(run -> run.of(algorithm).untilDone().run().ending() == SimulationResult.Ending.DONE);
+    /**
+     * Returns whether {@code done} answers without any states, and so cannot depend on them. That holds for the
+     * default, for {@code return false}, and for a method that delegates to either.
+     */
+    private boolean isDoneConstant() {
+        try {
+            algorithm.done(null);
+            return true;
+        } catch (RuntimeException | AssertionError needsStates) {
+            return false;
+        }
     }
 
     /**
@@ -260,12 +257,13 @@ final class ProgressCheck {
 
     /** Runs until {@code done}, and then again with ever more steps while the provider's goal demands more. */
     private <S extends Record> Outcome reach(Simulation<S, ?> simulation, ProgressRun run) {
-        reached.add("done()");
+        boolean awaitsDone = !isDoneConstant();
+        reached.add(awaitsDone ? "done()" : "goal()");
         SimulationResult<S> result = simulation.untilDone().run();
-        if (result.ending() != SimulationResult.Ending.DONE) {
+        if (awaitsDone && result.ending() != SimulationResult.Ending.DONE) {
             return new Outcome(result, Optional.of("done() is false"));
         }
-        Predicate<Map<NodeId, S>> goal = goalOf(simulation.ensemble()).orElseThrow();
+        Predicate<Map<NodeId, S>> goal = goalOf(simulation.ensemble()).orElse(states -> true);
         for (long steps = result.events(); !goal.test(loyalAndUp(result));) {
             if (steps >= run.schedule().steps()) {
                 return new Outcome(result, Optional.of("goal() is false"));

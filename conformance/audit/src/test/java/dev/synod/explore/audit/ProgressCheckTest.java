@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.algorithms.paxos.multipaxos.MultiPaxos.Replica;
 import dev.synod.algorithms.paxos.multipaxos.MultiPaxosProvider;
+import dev.synod.algorithms.paxos.paxos.Paxos.Member;
 import dev.synod.algorithms.paxos.paxos.PaxosProvider;
 import dev.synod.algorithms.paxos.synod.Synod.Message;
 import dev.synod.algorithms.paxos.synod.Synod.Priest;
@@ -77,16 +78,42 @@ class ProgressCheckTest {
     }
 
     @Test
-    void aServiceMayOverrideDoneToReturnFalse() {
+    void aDoneThatIsAlwaysFalseStatesNoGoal() {
+        SynodProvider endless = new SynodProvider() {
+            @Override
+            public boolean done(Collection<Priest> states) {
+                return false;
+            }
+        };
+
+        for (var provider : List.of(endless, Variant.over(endless, endless.network()))) {
+            assertThat(check(provider).all()).extracting(Finding::grade).containsExactly(Grade.NOT_RUN);
+        }
+    }
+
+    @Test
+    void servedPropertiesDoNotExcuseADoneThatNoRunReaches() {
         Findings findings = check(new MultiPaxosProvider() {
             @Override
             public boolean done(Collection<Replica> states) {
-                return false;
+                return states.stream().anyMatch(p -> p.applied() < 0);
             }
         });
 
-        assertThat(findings.all()).singleElement().extracting(Finding::verdict).asString()
-                .startsWith("ok in part").contains("LogsGrow", "not checked: done()");
+        assertThat(findings.all()).extracting(Finding::grade).containsExactly(Grade.WRONG);
+        assertThat(findings.explanations()).first().asString().contains("done() is false");
+    }
+
+    @Test
+    void aGoalIsRequiredWithoutDoneToo() {
+        PaxosProvider onlyGoal = new PaxosProvider() {
+            @Override
+            public boolean done(Collection<Member> states) {
+                return false;
+            }
+        };
+
+        assertThat(check(without(onlyGoal, "Learn")).explanations()).first().asString().contains("goal() is false");
     }
 
     @Test
