@@ -85,8 +85,9 @@ final class StableLeader implements Policy<Replica> {
     private int timedSlot;
     private int timedSince;
     private int roundTrip;
-    /** As leader: who has asked since a majority last had. As follower: the beats since the last proposal. */
+    /** Who has asked: as leader, since a majority last had; without a leader, since this node last asked all. */
     private final Set<NodeId> askers = new HashSet<>();
+    /** As follower: the beats since the last proposal. */
     private int idle;
     private int patience;
     /** Who may know more than this node, and how much at least. */
@@ -318,6 +319,11 @@ final class StableLeader implements Policy<Replica> {
         if (isLeaderless(turn.state()) && silence > 0 && silence % PROBE_BEATS == 0) {
             // Unlike a Prepare, a question shows that a cut has healed without interrupting an election.
             machine.others().forEach(other -> turn.take("SendAsk", other, turn.state().applied() + 1));
+            askers.add(machine.self());
+            if (timeout.resetAfterRound(machine.isMajority(askers))) {
+                waitAnew(turn);
+            }
+            askers.clear();
         }
     }
 

@@ -67,6 +67,26 @@ class StableLeaderTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void norDoesAnOutageInWhichSomeMessagesArrive(int size) {
+        pausesLessThan(2_500, size, cluster -> {
+            Chance loss = new Chance(size);
+            cluster.connect((from, to) -> loss.oneIn(10));
+            cluster.run(60_000);
+            cluster.connect((from, to) -> true);
+            return cluster.untilNewCommand(10_000);
+        });
+        pausesLessThan(2_500, size, cluster -> {
+            cluster.connect((from, to) -> from < to);
+            cluster.run(20_000);
+            cluster.connect((from, to) -> from > to);
+            cluster.run(20_000);
+            cluster.connect((from, to) -> true);
+            return cluster.untilNewCommand(10_000);
+        });
+    }
+
+    @ParameterizedTest
     @CsvSource({"3, 4, 100", "5, 4, 300", "3, 2000, 10", "5, 200, 20", "5, 2000, 5"})
     void aConnectedMajorityGoesOnWhateverTheOtherLinksDo(int size, int delay, int seeds) {
         int majority = size / 2 + 1;
