@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -48,6 +49,8 @@ final class BoundedQuestion {
     final List<String> bounds;
     /** A sentence for each thing that the goal names and the bounds cut away, which may be why it is never true. */
     final List<String> cautions = new ArrayList<>();
+    /** What the configuration replaces, and by which definition. That may cut off a set or switch off an action. */
+    final Map<String, String> configured = new TreeMap<>();
     private final LoadedSpecification specification;
     private final Engine written;
     private final Expr goal;
@@ -74,6 +77,8 @@ final class BoundedQuestion {
             throw new StepException("Write each as Name <- value or as a predicate, with semicolons between them.");
         }
         written = all.engine();
+        ModelLoader.overrides(specification.formulas().request().configuration()).replaced()
+                .forEach((name, by) -> configured.put(name.toString(), by));
         goal = parts.get(0);
         constants = new HashMap<>(written.constants());
         for (int i = 0; i < bounds.size(); i++) {
@@ -92,6 +97,14 @@ final class BoundedQuestion {
             throw new StepException(name + " cannot be replaced. Both sides of <- must be constant, and the left one "
                     + "a constant of the module, or a definition with its parameters.");
         }
+        configured.forEach((original, replacement) -> {
+            // The original has a copy of the replacement's body, which this bound would not reach.
+            if (replacement.equals(name)) {
+                throw new StepException("The configuration has " + original + " <- " + name + ". Bound " + original
+                        + " instead of " + name + ", or edit the module.");
+            }
+        });
+        configured.remove(name);
         if (wordsOfGoal.contains(name)) {
             cautions.add(name + " is replaced in the goal too.");
         }

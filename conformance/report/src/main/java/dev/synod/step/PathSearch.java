@@ -82,6 +82,7 @@ final class PathSearch {
         this.question = question;
         this.effort = effort;
         bounds = new ArrayList<>(question.bounds);
+        question.configured.forEach((name, by) -> bounds.add(name + " <- " + by));
         bounds.addAll(subject.specification().configuration().constraints());
         bounds.addAll(subject.specification().configuration().actionConstraints());
         model = Limits.call(Limits.REQUEST, () -> question.model(start.position().state(), definition -> null));

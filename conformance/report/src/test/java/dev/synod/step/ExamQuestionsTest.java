@@ -86,6 +86,26 @@ class ExamQuestionsTest {
     }
 
     @Test
+    void theReplacementsOfAConfigurationAreBounds(@TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("Cut.tla"), """
+                ---- MODULE Cut ----
+                EXTENDS Integers
+                VARIABLE x
+                Small == 0..2
+                Off == FALSE /\\ UNCHANGED x
+                Jump == x' = -1
+                Init == x = 0
+                Next == Jump \\/ x' \\in Nat
+                ====
+                """);
+        String configuration = "INIT Init NEXT Next CONSTANTS Nat <- Small Jump <- Off";
+        User user = new User(Targets.of(Files.writeString(folder.resolve("Cut.cfg"), configuration)));
+
+        assertThat(user.find("x = -1", 100)).contains("within these bounds: Jump <- Off; Nat <- Small");
+        assertThat(user.find("x = 5", 100, "bounds", "Small <- 0..5")).contains("Bound Nat instead of Small");
+    }
+
+    @Test
     void whatTheSpecificationRulesOutIsUnknownForAMutant() throws InterruptedException {
         User user = new User(Targets.mutant("chang-roberts", "letsSmallerIdentitiesPass", Map.of()));
 
