@@ -64,6 +64,13 @@ class ExamAnswersTest {
                 .containsPattern(verdict + ".* ClockCondition");
     }
 
+    @ParameterizedTest
+    @CsvSource({"causal-broadcast, Delivery", "alpha-synchronizer, PulsesGoOn"})
+    void aRunThatMayWaitForALostMessageIsUnknown(String algorithm, String property) {
+        assertThat(CommandRun.of(List.of("run", algorithm, "--faults", "loss=0.1", "--seed", 3,
+                "--out", folder.resolve("run.ndjson"))).ending(3)).containsPattern("does not decide.* " + property);
+    }
+
     @Test
     void aTraceOutsideTheModelIsUnknownEvenIfNoFaultStruck() {
         Path trace = folder.resolve("run.ndjson");

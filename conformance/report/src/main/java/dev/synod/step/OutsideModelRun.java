@@ -7,6 +7,7 @@ import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.simulation.SimulationResult;
+import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.manifest.ManifestReader;
@@ -17,9 +18,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,7 +32,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param lines     what to tell the user
  * @param isHarmed  whether an invariant is violated, or the run is stuck
- * @param isUnknown whether no harm was found, but the main invariant was not evaluated on the whole run
+ * @param isUnknown whether no harm was found, but an invariant, or progress after a loss, is undecided
  * @param notes     what the trace's header must say for the stepper to open at the violation
  */
 @NullMarked
@@ -84,10 +87,17 @@ public record OutsideModelRun(List<String> lines, boolean isHarmed, boolean isUn
         isMissing.entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey).sorted()
                 .forEach(fault -> lines.add("never occurred: " + fault + "; ask for more of it, or try other seeds"));
         boolean isHarmed = isStuck || !check.violated.isEmpty();
-        boolean isUnknown = !isHarmed && (main.isEmpty() || !holding.containsAll(main));
+        Set<String> undecided = new LinkedHashSet<>(main);
+        holding.forEach(undecided::remove);
+        undecided.addAll(check.unevaluated.keySet());
+        if (isAtRest && check.hasLost) {
+            // Without a goal, a run that waits for the lost message looks like one that has finished.
+            undecided.addAll(Subjects.checkedBeside(subject.specification(), Keyword.PROPERTY));
+        }
+        boolean isUnknown = !isHarmed && (main.isEmpty() || !undecided.isEmpty());
         if (isUnknown) {
             lines.add(main.isEmpty() ? "unknown: no model names an invariant"
-                    : "unknown: this run does not decide " + String.join(", ", main));
+                    : "unknown: this run does not decide " + String.join(", ", undecided));
         }
         return new OutsideModelRun(List.copyOf(lines), isHarmed, isUnknown, notes);
     }

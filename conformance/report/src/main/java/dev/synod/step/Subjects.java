@@ -151,14 +151,20 @@ final class Subjects {
 
     /** Returns the invariants of the module that the models beside it expect to hold. */
     private static List<String> checkedBeside(LoadedSpecification specification) {
+        return checkedBeside(specification, Configuration.Keyword.INVARIANT).stream()
+                .filter(name -> isPredicate(specification, name)).toList();
+    }
+
+    /** Returns what the passing models beside the module name under a keyword. */
+    static List<String> checkedBeside(LoadedSpecification specification, Configuration.Keyword keyword) {
         Path manifest = specification.module().resolveSibling(ManifestReader.FILE_NAME);
         Path own = specification.module().resolveSibling(specification.moduleName() + ".cfg");
         try {
             return (Files.exists(manifest) ? ModelFinder.models(manifest).stream()
                     .filter(model -> model.sibling().isEmpty() && model.expectation().result() == ExpectedResult.SUCCESS)
                     .map(dev.synod.tlc.manifest.Model::config) : Stream.of(own).filter(Files::exists).map(ModelConfig::of))
-                    .flatMap(config -> Configuration.parse(config.place(), config.text()).names(Configuration.Keyword.INVARIANT).stream())
-                    .distinct().filter(name -> isPredicate(specification, name)).toList();
+                    .flatMap(config -> Configuration.parse(config.place(), config.text()).names(keyword).stream())
+                    .distinct().toList();
         } catch (UnusableInputException e) {
             // These files were not named, so their errors are those of another command.
             return List.of();
