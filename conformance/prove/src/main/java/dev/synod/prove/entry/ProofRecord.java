@@ -126,11 +126,21 @@ final class ProofRecord {
                 uses.add(new Use(source, Optional.empty(), Set.of()));
                 rests.add(source.listed());
                 if (source.kind() == Fact.Kind.ASSUMPTION) {
-                    assumptions.computeIfAbsent(user.module(), key -> new LinkedHashSet<>()).add(fact);
+                    noteAssumption(fact, user.module());
                 }
             }
         }
         return uses;
+    }
+
+    /** The root shares the assumptions of the modules that it extends, so these must be consistent together. */
+    private void noteAssumption(Fact assumption, ModuleProofs user) {
+        ModuleProofs whole = root.module();
+        boolean shared = !whole.theorems().isEmpty() && whole.spec().extended().contains(user.spec().name());
+        Optional<Fact> inRoot = whole.end().facts().stream()
+                .filter(fact -> shared && Objects.equals(fact.source(), assumption.source())).findFirst();
+        assumptions.computeIfAbsent(inRoot.isPresent() ? whole : user, key -> new LinkedHashSet<>())
+                .add(inRoot.orElse(assumption));
     }
 
     /**

@@ -79,6 +79,18 @@ class OneRecordTest {
                 + " | <1>1. J!Spec!1 => x = -1 OBVIOUS | <1> QED BY J!Safe, PTL DEF J!Spec",
         "M CONSTANT N | ---- MODULE Inner ---- ASSUME Zero == N = 0 | ==== | I == INSTANCE Inner"
                 + " THEOREM False == N = 0 BY I!Zero",
+        "Host EXTENDS TLAPS VARIABLE x | ---- MODULE Inner ---- CONSTANT c E == ENABLED (x' = c) | ==== |"
+                + " I == INSTANCE Inner WITH c <- 1 THEOREM T == I!E BY ExpandENABLED DEF I!E ## M EXTENDS TLAPS"
+                + " H == INSTANCE Host WITH x <- 0 THEOREM False == FALSE BY H!T, ExpandENABLED DEF H!I!E",
+        "M EXTENDS TLAPS VARIABLE x | ---- MODULE Inner ---- VARIABLE y E == ENABLED (x' = 1 /\\ y' = 2) | ==== |"
+                + " I == INSTANCE Inner WITH y <- x THEOREM False == ~I!E BY ExpandENABLED DEF I!E",
+        "Host EXTENDS TLAPS VARIABLE x En(a) == ENABLED (a' = 1)"
+                + " THEOREM T == [<<x>> EXCEPT ![1] = En(@)][1] BY ExpandENABLED DEF En ## M EXTENDS TLAPS"
+                + " H == INSTANCE Host WITH x <- 0 THEOREM False == FALSE BY H!T, ExpandENABLED DEF H!En",
+        "Apply CONSTANTS c, F(_) D == F(c) ## Host EXTENDS TLAPS VARIABLE x En(a) == LET b == a IN ENABLED (b' = 1)"
+                + " I == INSTANCE Apply WITH c <- x, F <- En THEOREM T == I!D BY ExpandENABLED DEF I!D, En"
+                + " ## M EXTENDS TLAPS H == INSTANCE Host WITH x <- 0"
+                + " THEOREM False == FALSE BY H!T, ExpandENABLED DEF H!I!D, H!En",
         "K CONSTANT C Val == C Is(v) == Val = v /\\ TRUE ## M THEOREM False == FALSE"
                 + " | <1>1. ASSUME NEW n PROVE LET I == INSTANCE K WITH C <- n IN I!Is(n)!1 OBVIOUS | <1> QED BY <1>1",
         "Lib EXTENDS Limits LEMMA Three == Max = 3 BY DEF Max | ==== | ---- MODULE Limits ---- Max == 3"
@@ -127,6 +139,13 @@ class OneRecordTest {
 
         assertThat(result.failures().get(0).get(0)).startsWith("Base:").endsWith("<1>1 of L");
         assertThat(result.obligations().firstFailure().orElseThrow().reason()).contains("<1>1 of L");
+    }
+
+    @Test
+    void assumptionsOfTwoModulesMustNotContradictEachOther() throws IOException {
+        ModuleResult result = prove("Base CONSTANT N ASSUME Zero == N = 0 LEMMA L == N = 0 BY Zero"
+                + " ## M EXTENDS Base ASSUME One == N = 1 THEOREM FALSE BY L, One");
+        assertThat(result.failures().toString()).contains("contradict each other", "Zero", "One");
     }
 
     /** Each forged record has one mistake that the bookkeeping could make. */

@@ -36,8 +36,10 @@ final class Instance {
     final List<Bound> parameters = new ArrayList<>();
     /** The indices of those substitutions. */
     final BitSet open = new BitSet();
-    /** The instantiated module's own variables, which ENABLED binds. */
+    /** The substituted variables that the module can mention, which ENABLED binds. */
     final List<OpDeclNode> variables = new ArrayList<>();
+    /** The variables that an inner module shares with the modules around it, and that nothing replaces. */
+    final Set<Symbol> shared = new HashSet<>();
     final IdentityHashMap<Subst[], Instance> inner = new IdentityHashMap<>();
     final IdentityHashMap<SymbolNode, Definition> definitions = new IdentityHashMap<>();
     private @Nullable Instance uninstantiated;
@@ -54,7 +56,7 @@ final class Instance {
 
     /** Returns whether the variables are replaced by distinct variables, so that substitution commutes with ENABLED. */
     boolean onlyRenames() {
-        Set<Symbol> targets = new HashSet<>();
+        Set<Symbol> targets = new HashSet<>(shared);
         for (OpDeclNode variable : variables) {
             if (!(substitution.get(variable) instanceof Expr.Call call && call.symbol() instanceof Declared declared
                     && declared.isVariable() && targets.add(declared))) {

@@ -156,6 +156,14 @@ final class Modules {
         return homes.containsKey(definition);
     }
 
+    /** Returns the variables that are declared around an inner module and before it. */
+    List<OpDeclNode> variablesAround(ModuleNode module) {
+        List<OpDeclNode> own = Arrays.asList(module.getVariableDecls());
+        return inOrder(declarations.getOrDefault(module, Set.of()).toArray(OpDeclNode[]::new))
+                .filter(node -> node.getKind() == ASTConstants.VariableDeclKind)
+                .filter(node -> node.getUid() < module.getUid() && !own.contains(node)).toList();
+    }
+
     /** Returns whether an instance replaces any constant or variable that a top-level definition can mention. */
     boolean affects(Instance instance, SymbolNode definition) {
         Set<OpDeclNode> visible = declarations.getOrDefault(homes.get(definition), Set.of());

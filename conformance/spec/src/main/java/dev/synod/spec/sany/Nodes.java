@@ -31,6 +31,7 @@ import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
 import tla2sany.semantic.ThmOrAssumpDefNode;
 import tla2sany.st.Location;
@@ -142,12 +143,24 @@ final class Nodes {
 
     /** Returns whether an expression must be kept whole under a substitution, because something in it binds primed variables. */
     static boolean bindsPrimes(SemanticNode node) {
-        if (BINDING_PRIMES.contains(operator(node))) {
+        if (BINDING_PRIMES.contains(operator(node)) || substitutesBinder(node)) {
             return true;
         }
         boolean passesState = node instanceof OpApplNode call && call.getOperator().getKind() != ASTConstants.BuiltInKind
                 && Arrays.stream(call.getArgs()).anyMatch(argument -> argument.getLevel() > 0);
-        return (passesState || node instanceof LetInNode) && mentionsBinder(node, Collections.newSetFromMap(new IdentityHashMap<>()));
+        // Like a definition of a LET, the @ of an EXCEPT can carry a variable into the scope of ENABLED.
+        boolean namesState = node instanceof LetInNode || operator(node).equals("$Except");
+        return (passesState || namesState) && mentionsBinder(node, Collections.newSetFromMap(new IdentityHashMap<>()));
+    }
+
+    /** Returns whether an expression belongs to an instance that replaces an operator by one that may bind primes. */
+    private static boolean substitutesBinder(@Nullable SemanticNode node) {
+        if (node instanceof OpApplNode call && call.getOperator() instanceof OpDefNode definition) {
+            return definition.getBody() instanceof SubstInNode layer && substitutesBinder(layer);
+        }
+        return node instanceof SubstInNode layer && Arrays.stream(layer.getSubsts())
+                .anyMatch(each -> each.getExpr() instanceof OpArgNode operator
+                        && mentionsBinder(operator, Collections.newSetFromMap(new IdentityHashMap<>())));
     }
 
     private static boolean mentionsBinder(@Nullable SemanticNode node, Set<SemanticNode> seen) {

@@ -413,6 +413,13 @@ final class Resolver {
                     instance.variables.add(declaration);
                 }
             }
+            for (OpDeclNode variable : modules.variablesAround(Objects.requireNonNull(instance.module))) {
+                if (instance.substitution.containsKey(variable)) {
+                    instance.variables.add(variable);
+                } else {
+                    instance.shared.add(modules.declared(variable));
+                }
+            }
             scope.instance().inner.put(substitutions, instance);
         }
         List<Expr> arguments = new ArrayList<>(scope.arguments());
