@@ -128,6 +128,9 @@ record Enumerability(Size size, Predicate<Value> like) {
                 case "Integers!Int" -> {
                     return new Enumerability(Size.ENDLESS, Value.Int.class::isInstance);
                 }
+                case "TLC!Any" -> {
+                    return new Enumerability(Size.ENDLESS, v -> true);
+                }
                 case "Reals!Real" -> {
                     return new Enumerability(Size.OUT_OF_REACH, v -> true);
                 }
