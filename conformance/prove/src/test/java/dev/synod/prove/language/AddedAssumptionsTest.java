@@ -61,6 +61,10 @@ class AddedAssumptionsTest {
     }
 
     private static List<Path> models(Path proof) throws IOException {
+        if (proof.endsWith("AnyRaft_proof.tla")) {
+            // Its models are those of the module that it instantiates.
+            return List.of(proof.resolveSibling("MCRaftRules.cfg"));
+        }
         return modules(proof, library(proof)).stream()
                 .map(module -> proof.resolveSibling("MC" + module.getFileName().toString().replace(".tla", ".cfg")))
                 .filter(Files::exists).toList();
