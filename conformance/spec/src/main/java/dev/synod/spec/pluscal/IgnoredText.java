@@ -21,8 +21,9 @@ record IgnoredText(String file, PlusCalModule module) {
             + "|CASE|CHOOSE|DOMAIN|ELSE|ENABLED|EXCEPT|IF|IN|LET|SUBSET|THEN|UNCHANGED|UNION";
     /** A name or a number: a word that is neither a keyword nor an operator such as {@code \in}. */
     private static final String OPERAND = "(?<![\\w\\\\])(?!(?:" + KEYWORD + ")\\b)\\w+";
-    /** Code has an operator between any two operands, unlike "is one step", and does not end in a full stop. */
-    private static final Pattern PROSE = Pattern.compile(OPERAND + "\\s+" + OPERAND + "|(?<!\\.)\\.\\s*$");
+    /** Code has an operator between any two operands, unlike "is one step", and has no "or," or final full stop. */
+    private static final Pattern PROSE =
+            Pattern.compile(OPERAND + "\\s+" + OPERAND + "|\\b(?:" + KEYWORD + "),|(?<!\\.)\\.\\s*$");
     private static final String PROCESS = "process\\s*\\(?\\s*\\w+\\s*(?:=|\\\\in\\b)[^\\n]+?";
     private static final String PROCEDURE = "(?:procedure|macro)\\s+\\w+\\s*\\([^()]*\\)";
     /** The head of a process, procedure or macro, and the start of its body. */
@@ -54,14 +55,17 @@ record IgnoredText(String file, PlusCalModule module) {
     /**
      * Looks at the rest of the algorithm's comment. Code that follows the algorithm directly was cut off by a brace or
      * an "end" too many, which is an error. After a line of prose it may be a quotation, and gets a warning.
+     * So may a statement before prose, as in "Example: x := 2;".
      */
     private Optional<Finding> codeAfter(int end) {
         String comment = module.source.algorithm();
         String rest = ALGORITHM.split(comment.substring(Math.min(end - module.start, comment.length())), 2)[0];
         List<String> lines = PlainStrings.STRING.matcher(rest).replaceAll("0").lines().toList();
         Predicate<String> mayBeCode = PROSE.asPredicate().negate();
-        boolean certain = START.matcher(rest).lookingAt()
-                && isCode(lines.stream().takeWhile(mayBeCode).collect(Collectors.joining("\n")));
+        String leading = lines.stream().takeWhile(mayBeCode).collect(Collectors.joining("\n"));
+        boolean mayBeQuoted = !lines.stream().allMatch(mayBeCode) && WrittenText.balance(leading) == 0
+                && !WrittenText.word("end").matcher(leading).find() && !DECLARATION.matcher(leading).find();
+        boolean certain = START.matcher(rest).lookingAt() && isCode(leading) && !mayBeQuoted;
         String code = lines.stream().map(line -> mayBeCode.test(line) ? line : "").collect(Collectors.joining("\n"));
         if (!certain && !isCode(code) && !code.contains(":=")) {
             return Optional.empty();
@@ -74,7 +78,7 @@ record IgnoredText(String file, PlusCalModule module) {
     }
 
     private static boolean isCode(String text) {
-        boolean closesABlock = text.chars().filter(c -> c == '}').count() > text.chars().filter(c -> c == '{').count();
+        boolean closesABlock = WrittenText.balance(text) < 0;
         boolean hasStatement = STATEMENT.matcher(text).find() && (closesABlock || TERMINATOR.matcher(text).find());
         return hasStatement || DECLARATION.matcher(text).find();
     }

@@ -36,12 +36,14 @@ record WrittenText(String file, String text, int namesFrom) {
 
     /** Returns the bodies of the definitions of a name. */
     Stream<String> definitionsOf(String name) {
-        return find(word(name) + "\\s*==(?!=)((?s:.*?))(?=" + HEAD + "|\\n\\S|\\z)").map(found -> found.group(1));
+        return find(word(name) + "\\s*==(?!=)((?s:.*?))(?=" + HEAD + "|\\bIN\\b|\\n\\S|\\z)")
+                .map(found -> found.group(1));
     }
 
     /**
      * Returns what binds a name {@code p} at an offset. For {@code \A p, q \in S}, group 1 is {@code S}. For
-     * {@code Op(a, p) ==}, group 2 is {@code Op} and group 3 has the parameters before {@code p}.
+     * {@code Op(a, p) ==}, group 2 is {@code Op} and group 3 has the parameters before {@code p}. Scopes are not
+     * known here, so the result is empty if a binder of another form may have taken over the name.
      */
     Optional<MatchResult> bindingOf(String name, int offset) {
         String quantified = "(?:\\s*,\\s*\\w+)*\\s*\\\\in\\b([^:|]*?)(?=:|\\||(?:,\\s*\\w+\\s*)+\\\\in\\b)";
@@ -49,7 +51,22 @@ record WrittenText(String file, String text, int namesFrom) {
         int definition = find("(?m)^" + HEAD).mapToInt(MatchResult::start).filter(at -> at <= offset).max().orElse(0);
         return find(word(name.strip()) + quantified + "|" + parameter)
                 .filter(binding -> binding.start() >= definition && binding.end() <= offset)
-                .reduce((earlier, later) -> later);
+                .reduce((earlier, later) -> later)
+                .filter(binding -> !isBoundAgain(word(name.strip()), binding.end(), offset));
+    }
+
+    /** Looks for a LET, a LAMBDA or a tuple that binds a name before its use, and for {@code {e : p \in S}}. */
+    private boolean isBoundAgain(Pattern name, int from, int use) {
+        String before = name + "(?:\\s*==|[\\w\\s,]*>>\\s*\\\\in\\b)|\\bLAMBDA\\b[\\w\\s,]*" + name;
+        String after = "(?:[^:{}]++|\\{[^{}]*+})*+:(?:[^:{}]*[,<])?\\s*" + name + "[\\w\\s,>]*\\\\in\\b";
+        boolean isInSet = balance(text.substring(from, use)) > 0;
+        return Pattern.compile(before).matcher(text).region(from, use).find()
+                || (isInSet && Pattern.compile(after).matcher(text).region(use, text.length()).lookingAt());
+    }
+
+    /** Returns how many more braces a text opens than it closes. */
+    static int balance(String text) {
+        return text.replace("}", "").length() - text.replace("{", "").length();
     }
 
     static String onlyNames(String text) {

@@ -111,6 +111,9 @@ class HiddenTranslationTest {
             warning ¦ ends in line 2 ¦ { { a: skip } }~Example: x := {0, 1}
             warning ¦ ends in line 2 ¦ { { a: skip } }~Steps:~ - a: x := 1;~ - then it stops.
             warning ¦ ends in line 2 ¦ { { a: skip } }~Terminates when x = 1;~nothing else happens.
+            warning ¦ ends in line 2 ¦ { { a: skip } }~Example:~  x := 2;~would be wrong
+                    ¦                ¦ { { a: skip } }~or, equivalently, x := 1;
+            error   ¦ ends in line 2 ¦ begin a: skip end algorithm;~b: x := 2;~end algorithm~That is all.
             error   ¦ M.tla:3        ¦ { { a: skip } }~b: print "all is well" } }
                     ¦                ¦ { { a: skip } }~Note: each process in {1, 2} sets x := 1, as the algorithm says.
                     ¦                ¦ { { a: skip } }~(* process (q = 2) { b: skip } *)
@@ -146,6 +149,12 @@ class HiddenTranslationTest {
             ERROR   ¦ \\in Ps    ¦ \\in Cs     ¦ I == \\A i \\in Everyone : pc[i] = "Use"
             ERROR   ¦ = L        ¦ \\in S \\ {L} ¦ I == \\A i \\in S : pc[i] = "Use"
             ERROR   ¦ = 1        ¦ = 2         ¦ At(j, i) == pc[i] = "Use"  I == At(2, 1)
+            ERROR   ¦ = 1        ¦ = 2         ¦ I == (\\A c \\in {2} : TRUE) /\\ LET c == 1 IN pc[c] # "Use"
+            NOTE    ¦ = 1        ¦ = 2         ¦ I == LET c == 2 IN pc[c] # "Use"
+            ERROR   ¦ = 1        ¦ = 2         ¦ I == (\\A c \\in {2} : TRUE) /\\ {pc[c] = "Use" : c \\in {1}} = S
+            NOTE    ¦ = 1        ¦ = 2         ¦ I == \\A c \\in {2} : pc[c] = "Use" => \\E d \\in S : c \\in d
+            ERROR   ¦ = 1        ¦ = 2         ¦ I == (\\A c \\in {2} : TRUE) /\\ \\A <<c, d>> \\in S : pc[c] # "Use"
+            ERROR   ¦ = 1        ¦ = 2         ¦ I == (\\A c \\in {2} : TRUE) /\\ All(LAMBDA c : pc[c] # "Use")
             NOTE    ¦ = 1        ¦ = 2         ¦ At(j, i) == pc[i] = "Use"  I == At(1, 2)
             ERROR   ¦ = 1        ¦ = 2         ¦ At(i) == pc[i] = "Use" \\/ At(i)  I == At(2) /\\ All(At)
             NOTE    ¦ \\in 1..2  ¦ \\in 3..4   ¦ Cs == 3..4  I == \\A c \\in Cs \\ {3} : pc[c] = "Use"
