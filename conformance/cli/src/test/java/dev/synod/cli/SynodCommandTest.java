@@ -236,4 +236,18 @@ class SynodCommandTest {
         assertThat(synod("check", specs(), "--model", "Broken", "--pin")).isZero();
         assertThat(out + " " + err).contains("distinctStates 6 instead of 5").doesNotContain("FAILED");
     }
+
+    @Test
+    @Tag("sweep")
+    void theAdvisedPinningFindsADeepModel() throws IOException {
+        Files.writeString(project.resolve("specs/clock/manifest.json"),
+                MANIFEST.replace("\"00:05:00\",", "\"00:05:00\", \"distinctStates\": 5,"));
+        String[] check = {"check", specs(), "--model", "Long", "--deep", "--engine", "synod"};
+        assertThat(synod(check)).isOne();
+        String advice = (out + "\n" + err).lines().filter(line -> line.contains("--pin")).findFirst().orElseThrow();
+
+        assertThat(synod(advice.replaceFirst(".* with synod ", "").split(" "))).isZero();
+
+        assertThat(synod(check)).isZero();
+    }
 }

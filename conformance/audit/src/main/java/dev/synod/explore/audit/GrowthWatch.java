@@ -6,6 +6,7 @@ import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.pin.ManifestWriter;
 import dev.synod.tlc.result.Progress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +27,7 @@ final class GrowthWatch implements CheckListener {
     /** A model's later searches, such as one without its symmetry, may be larger, and have a time limit. */
     private final List<String> searches = new ArrayList<>();
     private volatile String outgrown = "";
+    private volatile String howToPin = "";
 
     GrowthWatch(CheckSettings settings, CheckListener listener) {
         this.listener = listener;
@@ -40,7 +42,7 @@ final class GrowthWatch implements CheckListener {
         if (!outgrown.isEmpty()) {
             findings.add(new Finding("size of a model", "FAILED: " + outgrown, Grade.WRONG));
             findings.explain(outgrown + ", so its search was stopped. Look for an action that can repeat"
-                    + " forever; if the change is intended, update the counts with synod check --pin");
+                    + " forever; if the change is intended, update the counts " + howToPin);
         }
     }
 
@@ -55,6 +57,7 @@ final class GrowthWatch implements CheckListener {
         model.expectation().distinctStates().ifPresent(pinned -> {
             if (progress.distinct() > FACTOR * pinned + MARGIN && Collections.frequency(searches, model.name()) == 1) {
                 outgrown = model.shortName() + " has far more than its " + Words.of(pinned, "pinned state");
+                howToPin = ManifestWriter.howToPin(model);
                 checker.stop();
             }
         });

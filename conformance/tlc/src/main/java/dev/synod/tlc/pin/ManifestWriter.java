@@ -8,6 +8,7 @@ import dev.synod.spec.config.SourceText;
 import dev.synod.spec.pluscal.Renewal;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.Words;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.JsonText;
 import dev.synod.tlc.manifest.Manifest;
@@ -64,6 +65,13 @@ public final class ManifestWriter {
             root = folder;
             json = new JsonText(EMPTY);
         }
+    }
+
+    /** Returns how to update a model's counts, as "with COMMAND". Only those in a manifest can be pinned. */
+    public static String howToPin(Model model) {
+        String selection = model.deep() ? " --deep --model " + Words.shell(model.shortName()) : "";
+        return model.manifest().map(file -> "with synod check --pin " + Words.shell(Words.path(file)) + selection)
+                .orElse("where the model is declared");
     }
 
     /** Returns where the manifest's paths begin. */
