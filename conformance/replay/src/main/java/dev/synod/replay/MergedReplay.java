@@ -93,6 +93,8 @@ final class MergedReplay {
     private boolean crowded;
     /** Whether a search of all orders had too many states. One that starts earlier has these too, unless orders are left out. */
     private boolean tooWide;
+    /** Whether the search was given up because of {@link StuckOrder#isOutOfReach}. */
+    private boolean givenUp;
     private final StuckOrder stuck = new StuckOrder();
     private Failure furthest;
     private long level;
@@ -261,7 +263,9 @@ final class MergedReplay {
             if (crowded && isDecidedDepthFirst(true) || decided != null) {
                 return decided;
             }
-            if (refuted || tooWide) {
+            if (givenUp) {
+                return failed(name, merge, origin, start);
+            } else if (refuted || tooWide) {
                 return lost != null && crowded && isDecidedDepthFirst(false) ? decided : failed(name, merge, origin, start);
             }
             furthest = null;
@@ -396,7 +400,7 @@ final class MergedReplay {
             Reached from = places.get(Math.max(0, places.size() - back));
             lost = null;
             Reached found = search(merge, new Reached(from.cut().clone(), from.session().fork()), failed + STRIDE);
-            if (found != null || steps >= allowed || tooWide) {
+            if (found != null || steps >= allowed || tooWide || givenUp) {
                 return found;
             }
             if (back >= places.size()) {
@@ -422,6 +426,7 @@ final class MergedReplay {
         while (level < until) {
             Map<Cut, SpecChecker.Session> next = new LinkedHashMap<>();
             long candidates = 0;
+            long stepsBefore = steps;
             for (Map.Entry<Cut, SpecChecker.Session> e : now.entrySet()) {
                 Reached at = new Reached(e.getKey().counts(), e.getValue());
                 List<Integer> enabled = merge.enabled(at.cut());
@@ -457,6 +462,13 @@ final class MergedReplay {
             }
             now = next;
             level++;
+            if (until < Long.MAX_VALUE && stuck.isOutOfReach(level, steps - stepsBefore, maxSteps)) {
+                crowded = true;
+                givenUp = true;
+                lost = "a line contradicts its own log, and trying all orders would probably take more than " + maxSteps
+                        + " steps " + ReplayLimits.limit("merge-steps", maxSteps);
+                return null;
+            }
             if (judges && opinion != null) {
                 // Each behaviour that explains the logs goes through one of them.
                 opinion.explained(now.values().stream().flatMap(session -> session.states().stream()).distinct().toList());

@@ -16,6 +16,8 @@ import org.jspecify.annotations.NullMarked;
 final class StuckOrder {
     /** Correct logs mostly get past such a place in fewer steps, which take a fraction of a second. */
     private static final int PATIENCE = 2_000;
+    /** This part of the limit is always spent, so that a brief burst of concurrent events does not end the search. */
+    private static final int SHARE_OF_LIMIT = 20;
 
     /** What an event contradicts, the weakest first. With none, it may only be waiting for the log that is stuck. */
     private enum Evidence { NONE, OTHER_LOG, OWN_LOG, OWN_STATE }
@@ -25,6 +27,7 @@ final class StuckOrder {
     private final Map<Integer, Refusal> byLog = new LinkedHashMap<>();
     private long furthest;
     private long stepsInVain;
+    private boolean contradictsItsNode;
 
     /** Notes that some order explains so many events. Prints the suspect if the search stays stuck. */
     void explained(long events) {
@@ -32,10 +35,22 @@ final class StuckOrder {
             furthest = events;
             byLog.clear();
             stepsInVain = 0;
+            contradictsItsNode = false;
         } else if (!byLog.isEmpty() && ++stepsInVain == PATIENCE) {
-            suspect().ifPresent(found -> System.err.println("still trying other orders of the logs\n"
-                    + String.join("\n", TraceText.of(found))));
+            suspect().ifPresent(found -> {
+                contradictsItsNode = evidence(found) == Evidence.OWN_STATE;
+                System.err.println("still trying other orders of the logs\n" + String.join("\n", TraceText.of(found)));
+            });
         }
+    }
+
+    /**
+     * Returns whether a breadth-first search should give up now instead of at its limit. Another order hardly ever
+     * helps an event that contradicts what its own log did to its node's state, so going on could only refute the
+     * logs. That needs every level up to the suspect, and these are estimated to cost as much as the last one.
+     */
+    boolean isOutOfReach(long level, long stepsOfLevel, long limit) {
+        return contradictsItsNode && stepsInVain > limit / SHARE_OF_LIMIT && stepsOfLevel * (furthest - level) > limit;
     }
 
     /** Notes a rejected event. The session needs no copy: if it takes another event, that order is the furthest. */

@@ -187,8 +187,11 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
         return new Cause(rule, causes.getOrDefault(violation.property(), Cause.NONE).facts());
     }
 
-    /** Returns the sentence of the first rule or property that is broken; empty if there is none. */
+    /** Returns the sentence of the first rule or property that is broken or suspected; empty if there is none. */
     public String rule() {
+        if (detail instanceof Suspect suspect && !suspect.cause().rule().isEmpty()) {
+            return "Suspected at " + suspect.log() + ":" + suspect.divergence().line() + ": " + suspect.cause().rule();
+        }
         return (verdict() instanceof Verdict.Violated violated ? cause(violated.violations().get(0)) : cause()).rule();
     }
 
