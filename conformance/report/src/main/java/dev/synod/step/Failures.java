@@ -1,9 +1,12 @@
 package dev.synod.step;
 
+import dev.synod.engine.model.Obstacle;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.LimitException;
+import dev.synod.replay.engine.explanation.GuardCauses;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.validated.WalkedTrace;
+import dev.synod.spec.analysis.ModuleComments;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.ResultKind;
 import dev.synod.trace.TraceHeader;
@@ -13,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -84,11 +88,14 @@ final class Failures {
         List<RunTree.Node> steps = run.last().path().stream().filter(node -> node.move().forbidden() != null).toList();
         if (!steps.isEmpty()) {
             RunTree.Node first = steps.get(0);
+            Obstacle obstacle = Objects.requireNonNull(first.move().forbidden());
+            String rule = RunCause.isRejected(walk, first) ? walk.validated().rule()
+                    : GuardCauses.rule(walk.specification().evaluator(), obstacle.cause().guard());
             add(Failure.Kind.FORBIDDEN, "The specification forbids step " + first.depth + ", " + first.move().action()
-                    + (steps.size() == 1 ? "" : ", and " + Words.of(steps.size() - 1, "later step")), first);
+                    + (steps.size() == 1 ? "" : ", and " + Words.of(steps.size() - 1, "later step")), first, rule);
         } else if (walk.result().verdict() instanceof Verdict.Diverged diverged) {
             add(Failure.Kind.FORBIDDEN, "The trace leaves the specification: " + diverged.divergence().closest().reason(),
-                    run.lastGood(walk));
+                    run.lastGood(walk), walk.validated().rule());
         }
     }
 
@@ -123,8 +130,13 @@ final class Failures {
 
     private void addViolation(String property, RunTree.Node node) {
         if (violated.add(property)) {
-            found.add(new Failure(Failure.Kind.VIOLATION, property + " is violated " + place(node) + ".", node, property));
+            String text = property + " is violated " + place(node) + ".";
+            found.add(new Failure(Failure.Kind.VIOLATION, text, node, property, comment(property)));
         }
+    }
+
+    private String comment(String property) {
+        return ModuleComments.ofDefinition(walk.specification().engine().spec(), property);
     }
 
     private void addClaims(Set<String> holding) {
@@ -134,7 +146,7 @@ final class Failures {
         Optional<Loop> loop = Loop.of(walk, run.last());
         if (loop.isPresent()) {
             add(Failure.Kind.LIVENESS, property.map(name -> name + " is violated").orElse("The run is infinite") + ": "
-                    + loop.get().text(), run.last());
+                    + loop.get().text(), run.last(), property.map(this::comment).orElse(""));
             notes.accept("The violation of liveness is the one that was recorded. This page checks its steps and that its loop closes");
         } else if (header.source().containsKey("loop")) {
             add(Failure.Kind.REPORTED, "The trace was recorded as a loop" + property.map(name -> " that violates " + name).orElse("")
@@ -165,6 +177,10 @@ final class Failures {
     }
 
     private void add(Failure.Kind kind, String text, RunTree.Node node) {
-        found.add(new Failure(kind, text.endsWith(".") ? text : text + ".", node, ""));
+        add(kind, text, node, "");
+    }
+
+    private void add(Failure.Kind kind, String text, RunTree.Node node, String rule) {
+        found.add(new Failure(kind, text.endsWith(".") ? text : text + ".", node, "", rule));
     }
 }

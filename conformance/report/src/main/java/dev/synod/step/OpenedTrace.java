@@ -25,6 +25,7 @@ record OpenedTrace(WalkedTrace walk, TraceRun run, List<Failure> failures, Optio
         }
         if (walk.result().verdict() instanceof Verdict.Unknown unknown) {
             notes.accept("The verdict is unknown after " + Words.of(walk.result().events(), "event") + ": " + unknown.reason());
+            Optional.of(walk.validated().rule()).filter(suspected -> !suspected.isEmpty()).ifPresent(notes);
         }
         if (walk.unread() != null) {
             notes.accept("The rest of the trace cannot be read: " + walk.unread());

@@ -12,7 +12,9 @@ import dev.synod.engine.model.Obstacle;
 import dev.synod.replay.engine.explanation.Cause;
 import dev.synod.replay.engine.explanation.GuardCauses;
 import dev.synod.replay.engine.explanation.RecentChanges;
+import dev.synod.replay.result.Verdict;
 import dev.synod.replay.validated.TraceJson;
+import dev.synod.replay.validated.WalkedTrace;
 import dev.synod.trace.TraceEvent;
 import java.util.List;
 import java.util.Map;
@@ -30,20 +32,28 @@ final class RunCause {
     static Optional<ObjectNode> of(Cursor cursor, List<RunTree.Node> drawn) {
         Evaluator evaluator = cursor.subject.specification().evaluator();
         boolean isCurrent = !cursor.node.isRoot() && cursor.node.move().forbidden() != null;
+        OpenedTrace trace = cursor.subject.trace();
         for (RunTree.Node node : isCurrent ? List.of(cursor.node) : drawn) {
             Obstacle obstacle = node.move().forbidden();
             if (obstacle != null) {
-                return Optional.ofNullable(obstacle.cause().guard())
-                        .map(guard -> causes(evaluator, guard, node.parent())
-                                .put("step", node.depth).put("conjunct", obstacle.cause().text()));
+                Optional<ObjectNode> found = trace != null && isRejected(trace.walk(), node)
+                        ? Optional.of(inSteps(trace, trace.walk().validated().cause()))
+                        : Optional.ofNullable(obstacle.cause().guard())
+                                .map(guard -> causes(evaluator, guard, node.parent()));
+                return found.map(json -> json.put("step", node.depth).put("conjunct", obstacle.cause().text()));
             }
         }
-        OpenedTrace trace = cursor.subject.trace();
         return trace == null ? Optional.empty() : trace.failures().stream()
                 .filter(failure -> evaluator.engine().spec().names().containsKey(failure.property()))
                 .filter(failure -> drawn.contains(failure.node())).findFirst()
                 .map(failure -> ofViolation(evaluator, trace, failure)
                         .put("step", failure.node().depth).put("conjunct", failure.property()));
+    }
+
+    /** Returns whether a step is the event that validation has rejected, and no code has taken it. */
+    static boolean isRejected(WalkedTrace walk, RunTree.Node node) {
+        return node.move().code() == null && walk.result().verdict() instanceof Verdict.Diverged diverged
+                && diverged.divergence().event().n() == node.events;
     }
 
     /** Takes the cause that validation has found. The other invariants are judged only by the stepper. */
@@ -54,6 +64,11 @@ final class RunCause {
             Item invariant = new Item(Model.formula(engine, failure.property()), engine.top());
             return causes(evaluator, new Guard(invariant, engine.unknown()), failure.node());
         }
+        return inSteps(trace, found);
+    }
+
+    /** Gives each event of a cause the number of its step, which also counts hidden actions. */
+    private static ObjectNode inSteps(OpenedTrace trace, Cause found) {
         ObjectNode json = TraceJson.of(found, "");
         for (JsonNode fact : json.get("causes")) {
             if (fact.get("since") instanceof ObjectNode event) {

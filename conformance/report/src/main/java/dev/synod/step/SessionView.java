@@ -188,7 +188,7 @@ record SessionView(Cursor cursor, Watches watches) {
         ObjectNode json = view.putObject("trace").put("verdict", trace.word()).put("events", node.events);
         ArrayNode failures = json.putArray("failures");
         trace.failures().forEach(failure -> failures.addObject().put("kind", failure.kind().name().toLowerCase(Locale.ROOT))
-                .put("text", failure.text()).put("id", failure.node().id));
+                .put("text", failure.text()).put("rule", failure.rule()).put("id", failure.node().id));
         if (node.events >= 0) {
             json.put("candidates", node.events < walk.candidates().size() ? walk.candidates().get(node.events) : null)
                     .put("validated", node.events <= walk.result().events());

@@ -64,6 +64,14 @@ class Behaviour {
     this.nodes = [...keys].filter(([, n]) => n >= most / 2).map(([k]) => k.replace(/^"|"$/g, "")).sort(naturally);
   }
 
+  /** Leaves out the keys, such as terms, that share no variable with a node that takes steps. */
+  nodesLike(actors) {
+    const entries = this.cells.filter((c) => c.length === 2).map(([name, key]) => [name, key.replace(/^"|"$/g, "")]);
+    const ofNodes = new Set(entries.filter(([, key]) => actors.includes(key)).map(([name]) => name));
+    const nodes = this.nodes.filter((node) => entries.some(([name, key]) => key === node && ofNodes.has(name)));
+    return nodes.length > 0 ? nodes : this.nodes;
+  }
+
   read(variables) {
     const content = new Map();
     const put = (path, value) => {

@@ -3,6 +3,7 @@ package dev.synod.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,14 @@ class OpenedTraceTest {
     private Path folder;
 
     private User open(String name, String text) throws IOException {
-        Path module = Targets.counter(folder, "Init == x = 0\nTo(n) == n # x /\\ x' = n\nNext == \\E n \\in 0..2 : To(n)\nLow == x < 2");
+        Path module = Targets.counter(folder, """
+                Init == x = 0
+                \\* The number changes.
+                IsNew(n) == n # x
+                To(n) == IsNew(n) /\\ x' = n
+                Next == \\E n \\in 0..2 : To(n)
+                \\* It stays below two.
+                Low == x < 2""");
         return new User(Targets.trace(Files.writeString(folder.resolve(name), text.replace('\'', '"')), module, null));
     }
 
@@ -50,6 +58,23 @@ class OpenedTraceTest {
             assertThat(user.view.get("notes").toString()).contains("was recorded as");
         }
         assertThat(events("'loop':0", "", 1).view.at("/trace/failures/0/text").asText()).contains("is not the loop's first");
+    }
+
+    @Test
+    void aFailureHasTheSentenceOfItsRule() throws IOException {
+        String rule = "/trace/failures/0/rule";
+        assertThat(events("", "", 1, 1).view.at(rule).asText()).isEqualTo("IsNew: The number changes.");
+        assertThat(events("'violates':'Low'", "", 1, 2).view.at(rule).asText()).isEqualTo("It stays below two.");
+        JsonNode loop = events("'violates':'Low','loop':0", "", 1, 0).view.at("/trace/failures/0");
+        assertThat(loop.get("kind").asText()).isEqualTo("liveness");
+        assertThat(loop.get("rule").asText()).isEqualTo("It stays below two.");
+    }
+
+    @Test
+    void aRejectedEventHasTheCauseThatValidationFound() throws IOException {
+        JsonNode failure = events("", "", 2, 1, 1).view.at("/run/failure");
+        assertThat(failure.get("step").asInt()).isEqualTo(3);
+        assertThat(failure.get("causes").findValuesAsText("n")).containsExactly("2");
     }
 
     @Test

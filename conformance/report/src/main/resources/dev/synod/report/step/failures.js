@@ -4,11 +4,12 @@ import { h } from "preact";
 
 /** @import { Send } from "./lecture.js" */
 
-/** @param {{ failures: { kind: string, text: string, id: number }[], at: number, send: Send }} props */
+/** @param {{ failures: { kind: string, text: string, rule: string, id: number }[], at: number, send: Send }} props */
 export function FailureList({ failures, at, send }) {
   return failures.length === 0 ? null : h("ul", { class: "failure-list", "aria-label": "What is wrong" },
-    failures.map(({ kind, text, id }) => h("li", { "data-kind": kind }, text,
-      h("button", { type: "button", class: "quiet", disabled: id === at, onClick: () => send("go", { id }) }, "show"))));
+    failures.map(({ kind, text, rule, id }) => h("li", { "data-kind": kind }, text,
+      h("button", { type: "button", class: "quiet", disabled: id === at, onClick: () => send("go", { id }) }, "show"),
+      rule ? h("p", null, rule) : null)));
 }
 
 /**

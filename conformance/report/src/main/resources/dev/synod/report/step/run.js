@@ -73,6 +73,7 @@ function CurrentState({ view, sources }) {
   const behaviour = useMemo(() => new Behaviour(view.states), [view.states]);
   const last = view.states.length - 1;
   const { trace } = view;
+  const nodes = sources.topology ? sources.topology.nodes : behaviour.nodesLike(trace ? view.run.rows.map((row) => row.node) : []);
   return h(Panel, { name: "current", title: view.step === 0 ? "Initial state" : "State after step " + count(view.step) },
     view.step === 0 ? null : h("p", { class: "taken" }, h("code", null, view.move.label)),
     trace && trace.note ? h("p", { class: "sentence" }, trace.note) : null,
@@ -88,7 +89,7 @@ function CurrentState({ view, sources }) {
     [...new Set(view.checks.map((check) => check.bounded).filter(Boolean))].map((bound) => h("p", { class: "note" }, "Bounded: " + bound + ".")),
     view.checks.some((check) => check.error) ? h("details", null, h("summary", null, "Why some are unknown"),
       view.checks.filter((check) => check.error).map((check) => h("p", { key: check.name, class: "note" }, check.name + ": " + check.error))) : null,
-    h(StateTable, { states: behaviour.show(last), row: last, nodes: sources.topology ? sources.topology.nodes : behaviour.nodes, focus: view.move.node }));
+    h(StateTable, { states: behaviour.show(last), row: last, nodes, focus: view.move.node }));
 }
 
 /** The action of the last step, beside its Java method. */

@@ -35,10 +35,14 @@ public final class GuardCauses {
 
     /** Takes the state in which the guard is false; null if several explain the trace. */
     public static Cause of(Evaluator evaluator, Diagnosis.Guard guard, @Nullable State state, RecentChanges changes) {
-        Definition rule = guard.rule();
+        return new Cause(rule(evaluator, guard), state == null ? List.of() : facts(evaluator, guard, state, changes));
+    }
+
+    /** Returns the name and comment of the definition that holds a guard; empty if there is no comment. */
+    public static String rule(Evaluator evaluator, Diagnosis.@Nullable Guard guard) {
+        Definition rule = guard == null ? null : guard.rule();
         String comment = rule == null ? "" : ModuleComments.of(evaluator.engine().spec(), rule);
-        return new Cause(rule == null || comment.isEmpty() ? "" : rule.name() + ": " + comment,
-                state == null ? List.of() : facts(evaluator, guard, state, changes));
+        return rule == null || comment.isEmpty() ? "" : rule.name() + ": " + comment;
     }
 
     private static List<Cause.Fact> facts(Evaluator evaluator, Diagnosis.Guard guard, State state,
