@@ -17,6 +17,7 @@ import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
 import dev.synod.replay.engine.specification.LoadedSpecification;
+import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
@@ -133,6 +134,30 @@ final class BoundedQuestion {
             context = context.bind(operator.parameters().get(i), arguments.get(i));
         }
         return new Evaluator(written).value(operator.body(), context, written.unknown(), written.unknown()).settled();
+    }
+
+    /**
+     * Returns what the configuration has that may script a run or switch off an action: a next-state relation other
+     * than the module's own, action constraints, and replacements that depend on the state.
+     */
+    List<String> steering() {
+        SpecConfiguration configuration = specification.configuration();
+        List<String> found = new ArrayList<>(configuration.actionConstraints());
+        configured.forEach((name, by) -> {
+            String withoutModule = name.substring(name.indexOf(']') + 1);
+            if (specification.readsState(withoutModule) || specification.readsState(by)) {
+                found.add(name + " <- " + by);
+            }
+        });
+        configuration.constants().keySet().stream().filter(specification::readsState)
+                .forEach(name -> found.add("the value for " + name));
+        String chosen = configuration.next() != null ? configuration.next() : configuration.specification();
+        Definition usual = specification.definition("Next");
+        if (chosen != null && usual != null && !specification.loaded().behaviour().next().stream().map(Item::expr)
+                .allMatch(next -> next.equals(usual.body()) || usual.equals(specification.engine().definition(next)))) {
+            found.add(chosen);
+        }
+        return found;
     }
 
     /** Returns whether the bounds give a name another meaning. */

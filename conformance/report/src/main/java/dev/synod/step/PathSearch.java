@@ -139,15 +139,19 @@ final class PathSearch {
     private String withoutPath(SearchResult searched, String runs) {
         String within = bounds.isEmpty() ? "" : " within these bounds: " + String.join("; ", bounds);
         String searchedStates = Words.of(searched.distinct(), "state");
+        List<String> steering = question.steering();
         if (doubt != null) {
             return "Unknown: not found in " + runs + ". " + doubt;
+        } else if (searched.verdict() == Verdict.SAFE && !steering.isEmpty()) {
+            return "Unknown: it holds in none of this model's " + searchedStates + within + ". But the model may "
+                    + "follow a script or leave out actions; open it without " + String.join(", ", steering) + ".";
         } else if (searched.verdict() == Verdict.SAFE) {
             return "Not reachable from here" + within + ". It holds in none of " + searchedStates + "."
                     + (bounds.isEmpty() ? "" : " It may be possible beyond the bounds; " + runs + " did not find it.")
                     + question.cautions.stream().map(" "::concat).collect(Collectors.joining());
         }
         return "Unknown: not found in " + runs + ", or in the first " + searchedStates + within
-                + ". It may still be possible; raise the limits, or narrow the bounds.";
+                + ". It may still be possible; raise the limits, narrow the bounds, or open a smaller instance.";
     }
 
     private @Nullable String doubtBeforehand() {
@@ -211,8 +215,9 @@ final class PathSearch {
     /** Returns the engine's path once the stepper has confirmed it, or notes why the engine has no answer. */
     private Optional<Result> pathOf(SearchResult searched) {
         if (searched.verdict() == Verdict.INVARIANT || searched.verdict() == Verdict.STEP) {
-            doubt = "The bounded specification has a path, which this run cannot take. A message may be lost, "
-                    + "the code may differ, or the bounds may change the meaning of a formula.";
+            doubt = "The bounded specification has a path of " + Words.of(searched.behaviour().size() - 1, "step")
+                    + ", which this run cannot take. If a bound goes beyond the constants of this run, raise them in "
+                    + "the configuration or the options. Otherwise a message may be lost, or the code may differ.";
             return new FollowedBehaviour(subject.stepping(), model).moves(from, searched.behaviour())
                     .filter(this::reachesGoal)
                     .map(moves -> new Result(moves, "Found after " + Words.of(moves.size(), "step") + "."));

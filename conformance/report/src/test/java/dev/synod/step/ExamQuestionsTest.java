@@ -103,6 +103,40 @@ class ExamQuestionsTest {
 
         assertThat(user.find("x = -1", 100)).contains("within these bounds: Jump <- Off; Nat <- Small");
         assertThat(user.find("x = 5", 100, "bounds", "Small <- 0..5")).contains("Bound Nat instead of Small");
+        assertThat(user.find("x = 5", 100, "bounds", "Nat <- 0..5")).startsWith("Unknown")
+                .contains("has a path of 1 step", "raise them in the configuration");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        INIT Init NEXT Up;                            Unknown;       open it without Up.
+        SPECIFICATION Calm;                           Unknown;       open it without Calm.
+        SPECIFICATION Scripted;                       Unknown;       open it without Scripted.
+        SPECIFICATION Spec ACTION_CONSTRAINT Script;  Unknown;       open it without Script.
+        SPECIFICATION Spec CONSTANT Crash <- Off;     Unknown;       open it without Crash <- Off.
+        SPECIFICATION Spec CONSTANT Crash = FALSE;    Unknown;       open it without the value for Crash.
+        SPECIFICATION Spec;                           Not reachable; none of 7 states
+        INIT Init NEXT Next;                          Not reachable; none of 7 states
+        """)
+    void aScriptOrAMissingActionMakesNothingImpossible(String configuration, String answer, String detail,
+            @TempDir Path folder) throws Exception {
+        Path module = Targets.module(folder, """
+                ---- MODULE Steered ----
+                EXTENDS Integers
+                VARIABLE x
+                Init == x = 0
+                Up == x \\in 0..2 /\\ x' = x + 1
+                Crash == x > 0 /\\ x' = -x
+                Off == FALSE
+                Script == x' > 0
+                Next == Up \\/ Crash
+                Spec == Init /\\ [][Next]_x /\\ WF_x(Up)
+                Calm == Init /\\ [][Up]_x
+                Scripted == Init /\\ [][Next /\\ Script]_x
+                ====
+                """, configuration);
+
+        assertThat(new User(Targets.of(module)).find("x = 4", 100)).startsWith(answer).contains(detail);
     }
 
     @Test

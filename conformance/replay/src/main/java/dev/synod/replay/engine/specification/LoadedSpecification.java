@@ -210,6 +210,11 @@ public final class LoadedSpecification {
         return header.withConstants(all);
     }
 
+    /** Returns whether a definition reads the state, as it was written, even if the configuration replaces it. */
+    public boolean readsState(String name) {
+        return loader.root().definition(name).filter(written -> written.level() != Level.CONSTANT).isPresent();
+    }
+
     /** Returns the formulas that the tool has asked for. */
     public Formulas formulas() {
         return loader.formulas();

@@ -349,6 +349,10 @@ public final class SpecLoader {
         return configuration.actionConstraints().stream().map(name -> definition(name).body()).toList();
     }
 
+    ResolvedSpec root() {
+        return root;
+    }
+
     ModelFiles model() {
         return new ModelText(source, root, names).of(behaviour);
     }
