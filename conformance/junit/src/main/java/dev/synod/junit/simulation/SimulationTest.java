@@ -35,6 +35,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -58,6 +59,7 @@ public final class SimulationTest<M> implements AutoCloseable {
     private final Tracer.Description description;
     private final List<String> nodes;
     private final Function<Host<M>, ? extends SimulatedNode<M>> factory;
+    private final Set<String> printedWarnings = new HashSet<>();
     private FaultDraws faults = new FaultDraws(FaultPlan.NONE);
     private NetworkKind network = NetworkKind.LOSSY;
     private long duration = 10_000;
@@ -393,9 +395,7 @@ public final class SimulationTest<M> implements AutoCloseable {
         if (result.verdict() instanceof Verdict.Diverged diverged) {
             Attempt closest = diverged.divergence().closest();
             reason = closest.action() + ": " + closest.conjunct();
-            if (result.events() < run.times().size()) {
-                schedule = new Schedule(schedule.seed(), run.times().get((int) result.events()), schedule.events());
-            }
+            schedule = run.upToStep(result.events());
         } else if (result.verdict() instanceof Verdict.Violated violated) {
             reason = violated.violations().get(0).property() + " is violated";
         } else if (thrown != null) {
@@ -404,7 +404,11 @@ public final class SimulationTest<M> implements AutoCloseable {
             return new Judged(result, stall(run));
         } else if (result.exitCode() != 0 || !result.complete()) {
             reason = Finding.UNDECIDED;
+            schedule = result.verdict() instanceof Verdict.Unknown ? run.upToStep(result.events()) : schedule;
         } else {
+            // What an adapter leaves out is not checked: an EndRead without its state is never stale.
+            result.gaps().stream().map(gap -> gap.labelled()).filter(printedWarnings::add)
+                    .forEach(warning -> System.out.println(TRACE + ": ok, " + warning));
             return new Judged(result, null);
         }
         String details = OptionNames.REPLAYER.in(String.join("\n", TraceText.of(validated, "synod replay " + TRACE, false)));

@@ -49,6 +49,11 @@ final class Simulator<M> {
      * @param stall    the diagnostic, if it had to make progress and did not
      */
     record Run(Schedule schedule, String trace, List<Long> times, @Nullable Throwable thrown, @Nullable String stall) {
+        /** Returns the schedule up to a step, counted from 0; all of it if there is no such step. */
+        Schedule upToStep(long step) {
+            long end = step < times.size() ? times.get((int) step) : schedule.end();
+            return new Schedule(schedule.seed(), end, schedule.events());
+        }
     }
 
     private record Task(long time, long number, Runnable work) {

@@ -8,8 +8,11 @@ import dev.synod.replay.Replayer;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.system.NetworkKind;
 import dev.synod.trace.Tracer;
+import java.io.ByteArrayOutputStream;
 import java.io.IOError;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -213,6 +216,36 @@ class HealthyPhaseTest {
         })) {
             test.check("seed=1 end=20 request(a)@10 crash(b,1)@11+5");
             assertThat(arrivals).containsOnly("b");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 1"})
+    void anArgumentThatIsNotLoggedGetsOneWarning(boolean logsTheState, int warnings) {
+        PrintStream out = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        try (var test = relays((host, number) -> {
+            host.step("BeginRead").arg("r", 0).log();
+            Tracer.Step end = host.step("EndRead").arg("r", 0);
+            (logsTheState ? end.arg("n", 0) : end).log();
+        })) {
+            System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+            assertThat(test.search(1, 3).finding()).isEmpty();
+        } finally {
+            System.setOut(out);
+        }
+        assertThat(printed.toString(StandardCharsets.UTF_8).lines()).hasSize(warnings)
+                .allMatch(line -> line.contains("warning: it does not record n of EndRead"));
+    }
+
+    @Test
+    void theScheduleOfAnUndecidedRunEndsAtItsStep() {
+        try (var test = relays((host, number) -> host.step("Reply").log())) {
+            Finding found = test.run(Schedule.parse("seed=1 end=900 request(a)@10 request(b)@500")).orElseThrow();
+
+            assertThat(found.details()).contains("Log the argument c");
+            assertThat(found.schedule()).hasToString("seed=1 end=11 request(a)@10");
+            assertThat(test.run(found.schedule())).map(Finding::details).contains(found.details());
         }
     }
 
