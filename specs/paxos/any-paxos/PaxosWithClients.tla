@@ -11,6 +11,7 @@ CONSTANT FirstSlot   \* the number of the log's first slot
 \* A trace may set this to the nodes that are no acceptors.
 Learner == {}
 
+\* List each learner in Node too.  At least one node must be no learner.
 ASSUME LearnersAreSomeNodes == Learner \subseteq Node /\ Learner # Node
 
 VARIABLES promised, slotPromised, proposals, votes, applied, outcomes

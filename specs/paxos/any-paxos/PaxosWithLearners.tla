@@ -11,6 +11,7 @@ CONSTANTS
   Learner,    \* the nodes that are no acceptors
   FirstSlot   \* the number of the log's first slot
 
+\* List each learner in Node too.  At least one node must be no learner.
 ASSUME LearnersAreSomeNodes == Learner \subseteq Node /\ Learner # Node
 
 VARIABLES promised, slotPromised, proposals, votes, applied, outcomes

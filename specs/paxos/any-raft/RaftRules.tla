@@ -209,9 +209,9 @@ Acknowledge(a, t, i) ==
 \* Log Restart after a crash, and Install for a snapshot.
 AppliesInOrder(a, i) == IF IsInitial(i) THEN IsInitial(applied[a]) ELSE i = applied[a] + 1
 
-\* An entry is committed only when a majority of the fixed members has
-\* acknowledged it, or a later entry, in the term in which that was created.
-\* Log Propose for every entry, and the leader's Acknowledge to itself.
+\* An entry is committed only when a majority of the fixed members has acknowledged
+\* it in its own term, or a later entry is committed.  Copies made in a later term
+\* do not count.  Log Propose for every entry, and the leader's own Acknowledge.
 IsCommitted(i) == ~ IsInitial(i) => \E x \in entries : x.index = i /\ Committed(x)
 
 \* A node must apply the committed entry, and not another one at its index.

@@ -10,6 +10,7 @@ EXTENDS ClientRules
 Learner    == {}   \* the nodes that count in no majority
 FirstIndex == 1    \* the index of the first entry that a leader creates
 
+\* List each learner in Node too.  At least one node must be no learner.
 ASSUME LearnersAreSomeNodes == Learner \subseteq Node /\ Learner # Node
 ASSUME FirstIndexIsANumber  == FirstIndex \in Nat
 

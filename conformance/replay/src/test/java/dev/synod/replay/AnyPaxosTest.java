@@ -141,6 +141,12 @@ class AnyPaxosTest {
     }
 
     @Test
+    void aNoOpOfAnotherTypeIsBlamedBeforeABallotThatHoldsTheSameNumber() throws IOException {
+        assertThat(replay("AnyPaxos", "", "Promise a [5,0]; Promise b [5,0]; Propose [5,0] 1 x; Propose [5,0] 1 0"))
+                .containsSubsequence("Argument v: Log commands", "Argument b: ");
+    }
+
+    @Test
     void aLearnerAppliesButCountsInNoQuorum() throws IOException {
         assertThat(replay("AnyPaxos", "", "CHOSEN; Apply r 0 x")).contains("rule Node: ", "PaxosWithLearners");
         String learners = ",'Learner':{'#set':['b','c']}";
@@ -150,7 +156,8 @@ class AnyPaxosTest {
             assertThat(replay(module, learners, "Promise b 5; Promise c 5; Propose 5 0 x"))
                     .contains("QuorumHasPromised: A leader");
             assertThat(replay(module, learners, "Apply r 0 x")).contains("rule Node: ", "constant Learner");
-            assertThat(replay(module, learners.replace("'c'", "'r'"), "Promise a 5")).contains("false-assumption");
+            assertThat(replay(module, learners.replace("'c'", "'r'"), "Promise a 5"))
+                    .contains("false-assumption", "List each learner in Node too");
         }
     }
 

@@ -98,6 +98,7 @@ class AnyRaftTest {
         assertThat(replay(module, learner, "LEADS; Propose 2 1 x; Acknowledge a 2 1; Acknowledge c 2 1; Apply a 1 x"))
                 .contains("IsCommitted: ");
         assertThat(replay(module, "", "COMMITTED; Apply r 1 x")).contains("constant Learner");
+        assertThat(replay(module, learner.replace("'c'", "'r'"), "WON")).contains("List each learner in Node too");
     }
 
     @Test

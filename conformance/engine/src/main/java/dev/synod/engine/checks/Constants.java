@@ -4,6 +4,7 @@ import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
+import dev.synod.spec.analysis.ModuleComments;
 import dev.synod.spec.checks.PlusCalTranslation;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
@@ -39,7 +40,8 @@ public final class Constants {
             if (statement.claim() instanceof Step.Assume assumed) {
                 try {
                     if (!evaluator.grants(assumed.statement())) {
-                        return List.of(unsatisfied(statement, assumed.statement(), "is false", request));
+                        String why = "is false" + explanation(engine.spec(), statement);
+                        return List.of(unsatisfied(statement, assumed.statement(), why, request));
                     }
                 } catch (EvalException | LimitException e) {
                     if (request.tool() != Tool.EVALUATION && request.tool() != Tool.GRADING) {
@@ -50,6 +52,13 @@ public final class Constants {
         }
         // A PlusCal algorithm assumes, without saying so, that its processes differ.
         return request.tool() == Tool.EVALUATION ? List.of() : ProcessIdentifiers.shared(engine.spec(), () -> engine);
+    }
+
+    /** The users of the bundled rules read no TLA+, so the comment of such an assumption is written as a message. */
+    private static String explanation(ResolvedSpec spec, Step assumption) {
+        boolean isBundled = RuleModules.specOf(assumption.position().module()).isPresent();
+        String comment = isBundled ? ModuleComments.of(spec, assumption.position()) : "";
+        return comment.isEmpty() ? "" : ". " + comment.replaceFirst("\\.$", "");
     }
 
     private static Finding unsatisfied(Step statement, Expr assumption, String why, LoadRequest request) {

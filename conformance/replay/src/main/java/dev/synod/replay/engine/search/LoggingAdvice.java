@@ -10,6 +10,7 @@ import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.NextRelation.Exists;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,8 @@ public final class LoggingAdvice {
             EvalException.Incomparable error) {
         List<String> suspects = arguments.entrySet().stream()
                 .filter(argument -> error.operands().stream().anyMatch(value -> has(argument.getValue(), value)))
+                // A no-op 0 is the likelier culprit than the 0 inside a ballot, so whole values come first.
+                .sorted(Comparator.comparing(argument -> !error.operands().contains(argument.getValue())))
                 .map(Map.Entry::getKey).toList();
         if (suspects.isEmpty()) {
             return Optional.empty();
