@@ -90,6 +90,7 @@ final class ProofRun {
         // Fairness matters to all theorems about behaviours but those of the form Spec => []P.
         note(ProofChecks.of(spec, modules.rootFile, modules.folders.stream().skip(1).toList(),
                 !TemporalTheorems.claimed(spec).isEmpty()));
+        note(ProofChecks.repeatedVariables(modules.read.syntax()));
         root.module().theorems().values().forEach(this::noteImpureOperators);
     }
 

@@ -2,6 +2,10 @@ package dev.synod.prove.instance;
 
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.Module;
+import dev.synod.spec.Operator;
+import dev.synod.spec.Specification;
+import dev.synod.spec.Unit;
 import dev.synod.spec.checks.ModuleChecks;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
@@ -34,6 +38,27 @@ public final class ProofChecks {
             }
         }
         found.addAll(equalChoices(spec));
+        return found;
+    }
+
+    /** SANY only warns of a variable that two extended modules declare. TLC takes it for one, and a proof for two. */
+    public static List<Finding> repeatedVariables(Specification syntax) {
+        List<Unit.Declaration> variables = syntax.modules().values().stream()
+                .flatMap(module -> module.units(Unit.Declaration.class))
+                .filter(unit -> unit.declaration() == Operator.Declaration.VARIABLE).toList();
+        List<Finding> found = new ArrayList<>();
+        for (Module module : syntax.modules().values()) {
+            for (String name : variables.stream().map(unit -> unit.parameter().name()).distinct().toList()) {
+                List<String> homes = module.extendedModules().stream().flatMap(each -> syntax.find(each, name).stream())
+                        .filter(meaning -> variables.contains(meaning.unit())).map(Specification.Meaning::module)
+                        .distinct().toList();
+                if (homes.size() > 1) {
+                    found.add(Finding.of(FindingKind.AMBIGUOUS_NAME, Place.of(module.name() + ".tla"),
+                            "the variable " + name + " is declared in " + String.join(" and in ", homes),
+                            "Declare it in one module, and extend that in the others"));
+                }
+            }
+        }
         return found;
     }
 

@@ -163,6 +163,13 @@ final class Translator {
 
     private Term body(Definition definition, List<Term> arguments, @Nullable Environment outer) {
         Environment inner = bound(definition.parameters(), arguments, outer);
+        for (Definition.Replacement replacement : definition.substitution()) {
+            // TLA+ forbids this, but SANY misses it behind a LET. An outer instance would substitute under its ENABLED.
+            if (replacement.declared().arity() > 0 && replacement.value().level() != Level.CONSTANT
+                    && !Modal.hasLeibnizOperators(Terms.of(Op.TUPLE, term(replacement.value(), inner)))) {
+                throw new UnsupportedException("An instance whose " + replacement.declared() + " primes an argument");
+            }
+        }
         if (definition.kind() != Definition.Kind.RECURSIVE_FUNCTION) {
             return term(definition.body(), inner);
         }
@@ -185,11 +192,7 @@ final class Translator {
     private Term term(Expr expr, @Nullable Environment env) {
         if (expr instanceof Expr.Call call) {
             Term term = called(call.symbol(), terms(call.arguments(), env), env);
-            // SANY binds SUBSET tighter than "..", against the table of precedences in Specifying Systems. A second prefix operator,
-            // as in SUBSET SUBSET a..b, would have to move too, so that keeps SANY's reading.
-            return term.is(Op.RANGE) && call.symbol().name().endsWith("..") && startsWithSubset(expr)
-                    && !(expr.parts().get(0).parts().get(0) instanceof Expr.Op)
-                    ? Terms.of(Op.SUBSETS, Terms.of(Op.RANGE, term.arg(0).arg(0), term.arg(1))) : term;
+            return call.arguments().size() == 2 && startsWithSubset(expr) ? regrouped(call, term) : term;
         } else if (expr instanceof Expr.Op op) {
             Term term = Operators.term(op.operator(), terms(op.operands(), env));
             return (term.is(Op.CUP) || term.is(Op.CAP) || term.is(Op.DIFFERENCE)) && startsWithSubset(expr)
@@ -237,6 +240,22 @@ final class Translator {
             inner = new Environment(definition, null, inner);
         }
         return inner;
+    }
+
+    /**
+     * SANY binds SUBSET tighter than "..", against the table of precedences in Specifying Systems. No substitution may
+     * change our reading, or a theorem would say something else in an instance than where it is proved.
+     */
+    private static Term regrouped(Expr.Call infix, Term term) {
+        if (!(infix.symbol() instanceof Definition operator)) {
+            throw new UnsupportedException("SUBSET without parentheses before the parameter " + infix.symbol());
+        }
+        // A second prefix operator, as in SUBSET SUBSET a..b, would have to move too, so that keeps SANY's reading.
+        Expr operand = infix.parts().get(0).parts().get(0);
+        boolean prefixed = Stream.of(Builtin.SUBSETS, Builtin.UNION, Builtin.DOMAIN).anyMatch(operand::is)
+                && infix.position().contains(operand.position());
+        return term.is(Op.RANGE) && operator.source().builtIn() && !prefixed
+                ? Terms.of(Op.SUBSETS, Terms.of(Op.RANGE, term.arg(0).arg(0), term.arg(1))) : term;
     }
 
     /** Returns whether an infix operator's left operand is SUBSET, written there without parentheses around it. */

@@ -91,6 +91,13 @@ class OneRecordTest {
                 + " I == INSTANCE Apply WITH c <- x, F <- En THEOREM T == I!D BY ExpandENABLED DEF I!D, En"
                 + " ## M EXTENDS TLAPS H == INSTANCE Host WITH x <- 0"
                 + " THEOREM False == FALSE BY H!T, ExpandENABLED DEF H!I!D, H!En",
+        "Apply CONSTANTS c, F(_) D == F(c) ## Host VARIABLE x En(a) == LET b == a IN ENABLED (b' = 1)"
+                + " I == INSTANCE Apply WITH c <- x, F <- En ## M EXTENDS TLAPS H == INSTANCE Host WITH x <- 0"
+                + " THEOREM False == ~H!I!D BY ExpandENABLED DEF H!I!D, H!En",
+        "K CONSTANT _.._ THEOREM T == (SUBSET 1..2) = ((SUBSET 1)..2) OBVIOUS ## M EXTENDS Integers"
+                + " I == INSTANCE K THEOREM False == {} \\in (SUBSET 1)..2 BY I!T",
+        "K EXTENDS Integers CONSTANT a THEOREM T == {} \\in SUBSET a..2 OBVIOUS ## M EXTENDS Integers"
+                + " I == INSTANCE K WITH a <- UNION {} THEOREM False == {} \\in (SUBSET (UNION {}))..2 BY I!T",
         "K CONSTANT C Val == C Is(v) == Val = v /\\ TRUE ## M THEOREM False == FALSE"
                 + " | <1>1. ASSUME NEW n PROVE LET I == INSTANCE K WITH C <- n IN I!Is(n)!1 OBVIOUS | <1> QED BY <1>1",
         "Lib EXTENDS Limits LEMMA Three == Max = 3 BY DEF Max | ==== | ---- MODULE Limits ---- Max == 3"
@@ -146,6 +153,17 @@ class OneRecordTest {
         ModuleResult result = prove("Base CONSTANT N ASSUME Zero == N = 0 LEMMA L == N = 0 BY Zero"
                 + " ## M EXTENDS Base ASSUME One == N = 1 THEOREM FALSE BY L, One");
         assertThat(result.failures().toString()).contains("contradict each other", "Zero", "One");
+    }
+
+    @Test
+    void aVariableThatTwoModulesDeclareIsRefused() throws IOException {
+        String first = "B VARIABLE x One == x' = 1 ## C ";
+        String rest = " Two == x' = 2 ## M EXTENDS B, C, TLAPS"
+                + " THEOREM %sENABLED (One /\\ Two) BY ExpandENABLED DEF One, Two";
+
+        assertThat(prove(first + "VARIABLE x" + rest.formatted("")).failures().toString())
+                .contains("the variable x is declared in B and in C");
+        assertThat(prove(first + "EXTENDS B" + rest.formatted("~")).failures()).isEmpty();
     }
 
     /** Each forged record has one mistake that the bookkeeping could make. */
