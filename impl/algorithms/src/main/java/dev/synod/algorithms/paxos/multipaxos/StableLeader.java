@@ -344,6 +344,8 @@ final class StableLeader implements Policy<Replica> {
         silence++;
         askers.add(machine.self());
         if (p.polls().isEmpty() && machine.isMajority(askers)) {
+            // An idle leader measures nothing, so an old round trip would keep its time-out long for ever.
+            roundTrip = 0;
             silence = 0;
             askers.clear();
         }

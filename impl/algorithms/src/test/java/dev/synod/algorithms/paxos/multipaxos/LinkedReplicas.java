@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntBinaryOperator;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /** Measures the policy "stable" in virtual time, on links that a test changes during the run. */
@@ -25,13 +27,14 @@ final class LinkedReplicas {
     private final TreeMap<Long, List<Runnable>> agenda = new TreeMap<>();
     private final Chance chance;
     private BiPredicate<Integer, Integer> connected = (from, to) -> true;
-    private int leastDelay = 1;
-    private int mostDelay = 4;
+    private IntBinaryOperator delay;
+    private boolean busy = true;
     private long now;
 
     LinkedReplicas(int size, long seed) {
         ensemble = Ensemble.of(new MultiPaxosProvider(), size, Map.of("clients", "0"));
         chance = new Chance(seed);
+        delay(1, 4);
         for (int index = 0; index < size; index++) {
             replicas.add(new LinkedReplica(index));
         }
@@ -42,9 +45,27 @@ final class LinkedReplicas {
         connected = links;
     }
 
+    /** Connects the first majority. Each other link is up while its bit, {@code from * size + to}, is set. */
+    void connectAMajority(IntSupplier links) {
+        int size = replicas.size();
+        connect((from, to) -> Math.max(from, to) <= size / 2 || (links.getAsInt() >> (from * size + to) & 1) == 1);
+    }
+
     void delay(int least, int most) {
-        leastDelay = least;
-        mostDelay = most;
+        delay((from, to) -> chance.between(least, most));
+    }
+
+    void delay(IntBinaryOperator ticksOfLink) {
+        delay = ticksOfLink;
+    }
+
+    /** Sets whether a client gives the leader a command whenever the last one is decided. */
+    void busy(boolean hasClient) {
+        busy = hasClient;
+    }
+
+    long now() {
+        return now;
     }
 
     int ballot() {
@@ -53,10 +74,6 @@ final class LinkedReplicas {
 
     int leader() {
         return ensemble.position(((MultiPaxos) ensemble.machines().get(0)).owner(ballot()));
-    }
-
-    int applied(int node) {
-        return replicas.get(node).state.applied();
     }
 
     int longestLog() {
@@ -71,6 +88,13 @@ final class LinkedReplicas {
     long untilNewCommand(long limit) {
         int slot = longestLog() + 2;
         return until(() -> longestLog() >= slot, limit);
+    }
+
+    /** Returns the ticks until each node of the first majority has applied five more commands, or the limit. */
+    long untilTheMajorityApplies(long limit) {
+        int slot = longestLog() + 5;
+        List<LinkedReplica> majority = replicas.subList(0, replicas.size() / 2 + 1);
+        return until(() -> majority.stream().allMatch(replica -> replica.state.applied() >= slot), limit);
     }
 
     /** Returns the ticks until a condition holds, or the limit. */
@@ -103,7 +127,7 @@ final class LinkedReplicas {
             state = transition.step().next();
             for (Letter letter : ensemble.letters(index, transition)) {
                 if (letter.to() == index || connected.test(index, letter.to())) {
-                    after(chance.between(leastDelay, mostDelay), () -> replicas.get(letter.to()).receive(letter));
+                    after(delay.applyAsInt(index, letter.to()), () -> replicas.get(letter.to()).receive(letter));
                 }
             }
         }
@@ -120,7 +144,7 @@ final class LinkedReplicas {
         @Override
         protected void sleep(long ticks) {
             after(ticks, () -> {
-                if (state.polls().isEmpty()) {
+                if (busy && state.polls().isEmpty()) {
                     take("Propose", new Command("client", state.next() + 1, "op"));
                 }
                 policy.timeout(this);

@@ -6,7 +6,6 @@ import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.system.Chance;
 import java.util.function.ToLongFunction;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,33 +25,32 @@ class StableLeaderTest {
         }
     }
 
-    private static long takeover(LinkedReplicas cluster) {
-        int leader = cluster.leader();
-        cluster.connect((from, to) -> from != leader && to != leader);
-        return cluster.untilNewCommand(10_000);
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void aDeafLeaderGivesWay(int size) {
+        pausesLessThan(700, size, LeaderFigures::deafLeader);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
-    void aDeafLeaderGivesWay(int size) {
+    void soDoesOneThatHasBeenIdleSinceASlowPeriod(int size) {
         pausesLessThan(700, size, cluster -> {
-            int leader = cluster.leader();
-            cluster.connect((from, to) -> to != leader);
-            return cluster.untilNewCommand(10_000);
+            cluster.delay(500, 500);
+            cluster.run(15_000);
+            cluster.busy(false);
+            cluster.run(1_500);
+            cluster.delay(1, 4);
+            cluster.run(20_000);
+            cluster.busy(true);
+            return LeaderFigures.deafLeader(cluster);
         });
     }
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void aTakeoverIsAsQuickAfterASlowPeriodAsBefore(int size) {
-        pausesLessThan(200, size, StableLeaderTest::takeover);
-        pausesLessThan(200, size, cluster -> {
-            cluster.delay(2_000, 2_000);
-            cluster.run(40_000);
-            cluster.delay(1, 4);
-            cluster.run(20_000);
-            return takeover(cluster);
-        });
+        pausesLessThan(200, size, LeaderFigures::takeover);
+        pausesLessThan(200, size, LeaderFigures::takeoverAfterASlowPeriod);
     }
 
     @ParameterizedTest
@@ -89,21 +87,25 @@ class StableLeaderTest {
     @ParameterizedTest
     @CsvSource({"3, 4, 100", "5, 4, 300", "3, 2000, 10", "5, 200, 20", "5, 2000, 5"})
     void aConnectedMajorityGoesOnWhateverTheOtherLinksDo(int size, int delay, int seeds) {
-        int majority = size / 2 + 1;
         long limit = 2_000 + 100L * delay;
         for (int seed = 1; seed <= seeds; seed++) {
             LinkedReplicas cluster = new LinkedReplicas(size, seed);
             cluster.run(400);
             int links = new Chance(seed).split("links").below(1 << size * size);
-            cluster.connect((from, to) -> Math.max(from, to) < majority || (links >> (from * size + to) & 1) == 1);
+            cluster.connectAMajority(() -> links);
             cluster.delay(delay * 3 / 4, delay);
-            int slot = cluster.longestLog() + 5;
 
-            long ticks = cluster.until(() -> IntStream.range(0, majority).allMatch(p -> cluster.applied(p) >= slot),
-                    limit);
-
-            assertThat(ticks).as("seed %d", seed).isLessThan(limit);
+            assertThat(cluster.untilTheMajorityApplies(limit)).as("seed %d", seed).isLessThan(limit);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void itAlsoGoesOnWhileTheyFlapAndEachLinkHasItsOwnDelay(int size) {
+        pausesLessThan(30_000, size, cluster -> {
+            LeaderFigures.flap(cluster, new Chance(cluster.now()));
+            return cluster.untilTheMajorityApplies(30_000);
+        });
     }
 
     @ParameterizedTest
