@@ -62,7 +62,7 @@ public final class PlusCalModule {
         return KNOWN.computeIfAbsent(List.of(text, tools.toString()), key -> {
             AsciiText ascii = new AsciiText(text);
             PlusCalSource source = new PlusCalSource(ascii.text);
-            return source.start().or(() -> source.begin().filter(mark -> source.hasTranslation()).map(MatchResult::start))
+            return source.start().or(() -> source.translationMark().map(MatchResult::start))
                     .map(start -> new PlusCalModule(text, ascii, start, tools));
         });
     }

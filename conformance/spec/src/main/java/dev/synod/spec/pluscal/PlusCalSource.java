@@ -63,9 +63,18 @@ public record PlusCalSource(String text) {
         return DEFINITION.matcher(code).find() || VARIABLE.matcher(code).find() && !GENERATED_NAME.matcher(code).find();
     }
 
-    /** Returns whether more than comments stands between the marks of a translation. */
-    boolean hasTranslation() {
-        return translation().filter(part -> !TlaSource.ofModule(text).substring(part.from(), part.to()).isBlank()).isPresent();
+    /**
+     * Returns a mark of a translation that has more than comments. One mark alone may be prose, so it counts only beside the
+     * translator's checksum and definitions.
+     */
+    Optional<MatchResult> translationMark() {
+        Optional<Span> stored = translation();
+        if (stored.isPresent()) {
+            String code = TlaSource.ofModule(text).substring(stored.get().from(), stored.get().to());
+            return code.isBlank() ? Optional.empty() : begin();
+        }
+        Optional<MatchResult> onlyMark = begin().or(() -> END.matcher(text).results().findFirst());
+        return onlyMark.filter(mark -> text.contains("chksum(pcal)") && hasOwnDefinitions());
     }
 
     /** Returns the algorithm without its comments; empty if there is none. */

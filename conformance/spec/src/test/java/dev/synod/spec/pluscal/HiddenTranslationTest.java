@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spec.checks.PlusCalTranslation;
 import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Severity;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,6 +31,17 @@ class HiddenTranslationTest {
     private static List<Finding> findings(String text, String model, String... properties) {
         return PlusCalTranslation.check(Map.of(Path.of("M.tla"), text, Path.of("MC.tla"),
                 "---- MODULE MC ----\n" + model + "\n====\n"), List.of(), List.of(properties), Translator.BUNDLED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BEGIN TRANSLATION", "END TRANSLATION"})
+    void aTranslationThatLostItsAlgorithmAndOneMarkIsOutOfDate(String mark) {
+        String algorithm = module("(* --algorithm M { variable x = 0; { a: x := 1 } } *)");
+        String written = Renewal.of(PlusCalModule.of(algorithm).orElseThrow()).orElseThrow().text();
+        String damaged = written.replace("--algorithm", "-- algorithm").replace(mark, "");
+
+        assertThat(findings(damaged, "")).extracting(Finding::kind).containsExactly(FindingKind.STALE_TRANSLATION);
+        assertThat(findings(damaged.replace("chksum(pcal)", ""), "")).isEmpty();
     }
 
     @ParameterizedTest
