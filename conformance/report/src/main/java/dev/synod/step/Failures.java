@@ -89,7 +89,7 @@ final class Failures {
         if (!steps.isEmpty()) {
             RunTree.Node first = steps.get(0);
             Obstacle obstacle = Objects.requireNonNull(first.move().forbidden());
-            String rule = RunCause.isRejected(walk, first) ? walk.validated().rule()
+            String rule = isRejected(walk, first) ? walk.validated().rule()
                     : GuardCauses.rule(walk.specification().evaluator(), obstacle.cause().guard());
             add(Failure.Kind.FORBIDDEN, "The specification forbids step " + first.depth + ", " + first.move().action()
                     + (steps.size() == 1 ? "" : ", and " + Words.of(steps.size() - 1, "later step")), first, rule);
@@ -126,6 +126,12 @@ final class Failures {
     private static boolean holds(Expressions.Parsed invariant, RunTree.Node node) {
         LimitException.checkInterrupt();
         return BoolValue.truth(invariant.value(node));
+    }
+
+    /** Returns whether a step is the event that validation has rejected, and no code has taken it. */
+    static boolean isRejected(WalkedTrace walk, RunTree.Node node) {
+        return node.move().code() == null && walk.result().verdict() instanceof Verdict.Diverged diverged
+                && diverged.divergence().event().n() == node.events;
     }
 
     private void addViolation(String property, RunTree.Node node) {

@@ -12,9 +12,7 @@ import dev.synod.engine.model.Obstacle;
 import dev.synod.replay.engine.explanation.Cause;
 import dev.synod.replay.engine.explanation.GuardCauses;
 import dev.synod.replay.engine.explanation.RecentChanges;
-import dev.synod.replay.result.Verdict;
 import dev.synod.replay.validated.TraceJson;
-import dev.synod.replay.validated.WalkedTrace;
 import dev.synod.trace.TraceEvent;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +34,7 @@ final class RunCause {
         for (RunTree.Node node : isCurrent ? List.of(cursor.node) : drawn) {
             Obstacle obstacle = node.move().forbidden();
             if (obstacle != null) {
-                Optional<ObjectNode> found = trace != null && isRejected(trace.walk(), node)
+                Optional<ObjectNode> found = trace != null && Failures.isRejected(trace.walk(), node)
                         ? Optional.of(inSteps(trace, trace.walk().validated().cause()))
                         : Optional.ofNullable(obstacle.cause().guard())
                                 .map(guard -> causes(evaluator, guard, node.parent()));
@@ -48,12 +46,6 @@ final class RunCause {
                 .filter(failure -> drawn.contains(failure.node())).findFirst()
                 .map(failure -> ofViolation(evaluator, trace, failure)
                         .put("step", failure.node().depth).put("conjunct", failure.property()));
-    }
-
-    /** Returns whether a step is the event that validation has rejected, and no code has taken it. */
-    static boolean isRejected(WalkedTrace walk, RunTree.Node node) {
-        return node.move().code() == null && walk.result().verdict() instanceof Verdict.Diverged diverged
-                && diverged.divergence().event().n() == node.events;
     }
 
     /** Takes the cause that validation has found. The other invariants are judged only by the stepper. */
