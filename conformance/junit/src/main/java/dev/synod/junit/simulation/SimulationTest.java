@@ -1,7 +1,7 @@
 package dev.synod.junit.simulation;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.files.OutputFile;
 import dev.synod.junit.TraceReplay;
 import dev.synod.junit.simulation.Schedule.Event;
@@ -421,8 +421,9 @@ public final class SimulationTest<M> implements AutoCloseable {
             return finding.trace();
         }
         int end = finding.trace().indexOf('\n');
-        JsonNode header = new ObjectMapper().readTree(finding.trace().substring(0, end));
-        header.withObject("/source").put("failure", finding.reason() + "\n" + finding.details());
+        ObjectNode header = (ObjectNode) new ObjectMapper().readTree(finding.trace().substring(0, end));
+        ObjectNode source = header.get("source") instanceof ObjectNode present ? present : header.putObject("source");
+        source.put("failure", finding.reason() + "\n" + finding.details());
         return header + finding.trace().substring(end);
     }
 
