@@ -39,7 +39,7 @@ class OneModelTest {
     /** These check their input, or load what has been checked. A new tool uses {@code ModelLoader.checked}. */
     @ArchTest
     static final ArchRule NO_NEW_WAY_AROUND_THE_CHECKS = noClasses().that().haveNameNotMatching(".*[.](ModelLoader|SpecLoader|MappedSpec"
-                    + "|ExpressionValue|step[.]Expressions"
+                    + "|ExpressionValue|step[.](Expressions|BoundedQuestion)"
                     + "|ResolvedFacts|checker[.]\\w+|steps[.]Comparison|prove[.].*|SpecMistakes|CheckOpinion"
                     + "|audit[.](LeadsTo|Neighbour|NeighbourSearch)"
                     + "|MappedMutant|MutantLoader|SpecifyLab|ObservedSpec)([$].*)?")
