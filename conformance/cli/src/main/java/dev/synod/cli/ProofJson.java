@@ -10,6 +10,7 @@ import dev.synod.prove.ProofResult;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
 import dev.synod.prove.Suggestion;
+import dev.synod.prove.entry.ModuleResult;
 import dev.synod.prove.inference.Exclusion;
 import dev.synod.prove.instance.Walks;
 import dev.synod.prove.language.CheckedLeaf;
@@ -64,12 +65,21 @@ final class ProofJson {
 
     void add(InductionResult result) {
         unconfirmed = result.isUnconfirmed();
-        module.putArray("obligations").addAll(Obligations.released(result).obligations().stream().map(this::obligation).toList());
-        remarks(result.rests(), result.findingsAndNotes(), result.unconfirmed(), result.findings());
+        obligations(result);
+        remarks(result, result.findingsAndNotes());
     }
 
-    void add(CheckedProof proof, ProofSession session) {
-        unconfirmed = !session.unconfirmed().isEmpty();
+    private void obligations(InductionResult result) {
+        module.putArray("obligations").addAll(Obligations.released(result).obligations().stream().map(this::obligation).toList());
+    }
+
+    void add(ModuleResult result) {
+        CheckedProof proof = result.proof();
+        ProofSession session = result.session();
+        unconfirmed = result.obligations().isUnconfirmed();
+        if (!result.inductions().isEmpty() || result.written().isEmpty()) {
+            obligations(result.obligations());
+        }
         ArrayNode theorems = module.putArray("theorems");
         for (CheckedTheorem theorem : proof.theorems()) {
             ObjectNode node = theorems.addObject().put("name", theorem.name())
@@ -80,10 +90,11 @@ final class ProofJson {
                 add(leaf, session, leaves.addObject());
             }
         }
-        remarks(proof.rests(), session.warnings(), session.unconfirmed(), session.findings());
+        remarks(result.obligations(), Stream.concat(session.warnings().stream(), result.obligations().notes().stream()).toList());
+        result.elsewhere().forEach(leaf -> addCited(leaf, session));
     }
 
-    void addCited(CheckedLeaf leaf, ProofSession session) {
+    private void addCited(CheckedLeaf leaf, ProofSession session) {
         add(leaf, session, module.withArray("citedLeaves").addObject().put("module", leaf.place().module()).put("theorem", leaf.theorem()));
     }
 
@@ -137,10 +148,11 @@ final class ProofJson {
         return modules.objectNode().put("verdict", verdict).set("modules", modules).toPrettyString();
     }
 
-    private void remarks(List<String> rests, List<String> notes, List<Finding> unconfirmedParts, List<Finding> others) {
-        rests.forEach(module.putArray("reliesOn")::add);
+    private void remarks(InductionResult result, List<String> notes) {
+        result.rests().forEach(module.putArray("reliesOn")::add);
         notes.forEach(module.putArray("notes")::add);
-        Stream.concat(unconfirmedParts.stream(), others.stream()).map(Finding::fields).forEach(module.putArray("findings")::addPOJO);
+        Stream.concat(result.unconfirmed().stream(), result.findings().stream()).map(Finding::fields)
+                .forEach(module.putArray("findings")::addPOJO);
     }
 
     private ObjectNode obligation(ProofResult.Judged judged) {

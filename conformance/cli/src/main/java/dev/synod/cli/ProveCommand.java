@@ -13,16 +13,13 @@ import dev.synod.prove.backends.InductionOptions;
 import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.entry.ModuleProver;
 import dev.synod.prove.entry.ModuleResult;
-import dev.synod.prove.entry.ProofMethod;
+import dev.synod.prove.entry.ProofListener;
+import dev.synod.prove.entry.TheoremMethods;
 import dev.synod.prove.inference.ExclusionSearch;
 import dev.synod.prove.instance.Walks;
 import dev.synod.prove.reports.ProofSession;
-import dev.synod.prove.reports.Unconfirmed;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
-import dev.synod.spec.finding.Finding;
-import dev.synod.spec.finding.Severity;
-import dev.synod.spec.sany.ProofReader;
 import dev.synod.tlc.UnsupportedByToolException;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.WorkFiles;
@@ -42,7 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -169,14 +166,14 @@ final class ProveCommand implements Callable<Integer> {
         PrintWriter out = json ? new PrintWriter(Writer.nullWriter()) : spec.commandLine().getOut();
         report = new ProofJson();
         Set<ExitCode> statuses = EnumSet.noneOf(ExitCode.class);
-        List<Path> written = (needed || refute || suggest) && modules.size() > 1
-                ? modules.stream().filter(this::hasWrittenProofs).toList() : List.of();
+        List<Path> others = (needed || refute || suggest) && modules.size() > 1
+                ? modules.stream().filter(this::lacksInduction).toList() : List.of();
         for (Path module : modules) {
             String name = ProofSelection.name(module);
             out.println(name);
             report.begin(name, module);
-            if (written.contains(module) && written.size() < modules.size() && !paths.contains(module.toString())) {
-                out.println("  skipped, because it has written proofs and the options are for automatic induction");
+            if (others.contains(module) && others.size() < modules.size() && !paths.contains(module.toString())) {
+                out.println("  skipped, because the options are for an automatic induction that assumes no other theorem");
                 continue;
             }
             try {
@@ -215,9 +212,9 @@ final class ProveCommand implements Callable<Integer> {
         return ExitCode.UNDECIDED;
     }
 
-    private boolean hasWrittenProofs(Path module) {
+    private boolean lacksInduction(Path module) {
         try {
-            return !ProofMethod.isOneInduction(ProofReader.read(module, library).resolved(), invariant);
+            return TheoremMethods.read(module, library, invariant).automaticPart().isEmpty();
         } catch (UnusableInputException e) {
             // It is reported in its turn.
             return false;
@@ -247,16 +244,23 @@ final class ProveCommand implements Callable<Integer> {
         InductionOptions options = new InductionOptions(invariant, without, bounds, Map.of(), true);
         List<String> reasons = new ArrayList<>();
         ExclusionSearch exclusions = new ExclusionSearch(module, library, invariant, without, timeLimit());
+        Consumer<Judgement> excluding = each -> exclude(each, exclusions, out);
+        Consumer<Judgement> telling = each -> tell(each, reasons, out);
+        ProofListener listener = new ProofListener(ProofReport.printer(out), telling.andThen(excluding), leaf -> { }, excluding);
         ModuleResult result = new ModuleProver(kernelOnly ? settings.kernelOnly() : settings, options).prove(module, library,
-                sessions.computeIfAbsent(module, key -> new ProofSession(watch)), WrittenProofs.printer(out), each -> {
-                    tell(each, reasons, out);
-                    exclude(each, exclusions, out);
-                });
-        ProofVerdict verdict = result.byObligations() ? byObligations(result, out) : byTheorems(result, exclusions, out);
-        if (export != null && result.byObligations()) {
-            out.println("  " + prover.export(module, library, export) + " SMT-LIB scripts written to " + export);
-            out.flush();
+                sessions.computeIfAbsent(module, key -> new ProofSession(watch)), listener);
+        report.add(result);
+        new ProofReport(result, bounds, out).print();
+        ProofVerdict verdict = tlapm == null || compareWithTlapm(result, out) || result.verdict() == ProofVerdict.REFUTED
+                ? result.verdict() : ProofVerdict.UNKNOWN;
+        writeCounterexamples(module, result.obligations());
+        if (counterexamples != null && result.written().stream().anyMatch(theorem -> !theorem.isProved())) {
+            notices().println("  warning: --counterexamples writes no trace for a written proof");
         }
+        if (export != null && !result.inductions().isEmpty()) {
+            exportInduction(prover, module, out);
+        }
+        out.flush();
         // With these options an induction proves something else than the module states.
         if (result.inductions().isEmpty()
                 || without.isEmpty() && bounds.isEmpty() && (invariant.equals("Invariant") || verdict == ProofVerdict.PROVED)) {
@@ -266,74 +270,24 @@ final class ProveCommand implements Callable<Integer> {
         return verdict;
     }
 
-    private ProofVerdict byTheorems(ModuleResult result, ExclusionSearch exclusions, PrintWriter out) throws IOException {
-        InductionResult automatic = InductionResult.of("",
-                result.inductions().stream().flatMap(each -> each.obligations().stream()).distinct().toList());
-        automatic.obligations().forEach(each -> exclude(each, exclusions, out));
-        if (!result.inductions().isEmpty()) {
-            report.add(automatic);
-            writeCounterexamples(result.module(), automatic);
-        }
-        ProofVerdict verdict = WrittenProofs.conclude(result.proof(), result.module(), library, tlapm,
-                result.session(), report, out);
-        result.elsewhere().forEach(leaf -> report.addCited(leaf, result.session()));
-        List<String> conditions = Stream.concat(sizes().stream(),
-                result.inductions().stream().flatMap(each -> each.provisos().stream())).distinct().toList();
-        if (!result.inductions().isEmpty() && !conditions.isEmpty()) {
-            out.println("  The automatic theorems, and all that use them, are proved only provided that " + String.join(" and ", conditions));
-            out.flush();
-        }
-        if (counterexamples != null && verdict != ProofVerdict.PROVED && automatic.isProved()) {
-            notices().println("  warning: --counterexamples writes no trace for a written proof");
-        }
-        if (export != null && !result.inductions().isEmpty()) {
-            notices().println("  warning: --export-smt leaves out the automatic theorems of a module with written proofs");
-        }
-        return verdict;
-    }
-
-    private ProofVerdict byObligations(ModuleResult whole, PrintWriter out) throws IOException {
-        InductionResult result = whole.obligations();
-        if (tlapm != null) {
+    /** Returns whether tlapm has no objection. */
+    private boolean compareWithTlapm(ModuleResult result, PrintWriter out) throws IOException {
+        if (result.written().isEmpty()) {
             notices().println("  warning: " + tlapm + " is not run, because the module has no written proofs");
             report.tlapm(false);
+            return true;
         }
-        report.add(result);
-        boolean unconfirmed = result.isUnconfirmed();
-        Map<Boolean, List<Finding>> findings = result.findings().stream()
-                .collect(Collectors.partitioningBy(finding -> finding.severity() == Severity.WARNING));
-        findings.get(true).forEach(warning -> out.println("  warning: " + warning));
-        if (result.isProved()) {
-            if (unconfirmed) {
-                out.println("  " + Unconfirmed.WARNING);
-            }
-            result.obligations().stream().filter(Judgement::property).collect(Collectors.groupingBy(
-                    one -> unconfirmed ? "Unconfirmed" : one.isTheorem() ? "Proved" : "Always true", LinkedHashMap::new,
-                    Collectors.mapping(Judgement::goal, Collectors.joining(", "))))
-                    .forEach((verdict, goals) -> out.println("  " + verdict + scope(result) + ": " + goals));
-        }
-        out.println("  " + result.proved() + " of " + result.obligations().size() + (unconfirmed ? " obligations accepted" : " obligations proved")
-                + (result.rests().isEmpty() ? "" : ". The proof relies on " + String.join("; ", result.rests())));
-        if (result.obligations().stream().anyMatch(one -> one.isRefuted() && !one.isTheorem())) {
-            out.println("  A counterexample to induction is not a run of the algorithm: its first state only has to satisfy the invariant");
-        }
-        writeCounterexamples(whole.module(), result);
-        Stream.concat(findings.get(false).stream(), result.notes().stream()).forEach(note -> out.println("  " + note));
-        out.flush();
-        return whole.verdict();
+        boolean confirmed = new ProofReport(result, bounds, out).compare(tlapm, library);
+        report.tlapm(confirmed);
+        return confirmed;
     }
 
-    /** Says for which values of the constants a proof holds; empty if the module declares none. */
-    private String scope(InductionResult result) {
-        List<String> arbitrary = result.constants().stream().filter(constant -> !bounds.containsKey(constant)).toList();
-        List<String> sizes = sizes();
-        return (arbitrary.isEmpty() ? "" : ", for all values of " + String.join(", ", arbitrary) + " that satisfy the assumptions")
-                + (sizes.isEmpty() ? "" : ", where " + String.join(", ", sizes))
-                + (result.provisos().isEmpty() ? "" : ", provided that " + String.join(" and ", result.provisos()));
-    }
-
-    private List<String> sizes() {
-        return bounds.entrySet().stream().map(bound -> bound.getKey() + " has " + bound.getValue() + " elements").toList();
+    private void exportInduction(Prover prover, Path module, PrintWriter out) throws IOException {
+        if (lacksInduction(module)) {
+            notices().println("  warning: --export-smt leaves out an induction that may assume other theorems");
+        } else {
+            out.println("  " + prover.export(module, library, export) + " SMT-LIB scripts written to " + export);
+        }
     }
 
     private static ProofVerdict verdict(InductionResult result) {

@@ -173,7 +173,8 @@ class MadeLabsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "LEMMA Falls == ASSUME x \\in Nat, Step PROVE x' < x BY DEF Step"})
+    @ValueSource(strings = {"", "LEMMA Falls == ASSUME x \\in Nat, Step PROVE x' < x BY DEF Step",
+        "LEMMA Less == 2 < 3 OBVIOUS\nLEMMA Same == x = x BY Less\nLEMMA More == 3 > 2 OBVIOUS\nUSE Less\nUSE More"})
     @Tag("sweep")
     void aProofLabAsksForARefinementAndForLiveness(String lemma) throws Exception {
         Path specs = folder.resolve("own");

@@ -2,11 +2,16 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MixedProofsTest {
     @Test
@@ -43,6 +48,51 @@ class MixedProofsTest {
                 """);
         assertThat(CommandRun.of("prove", module.toString(), "--specs", folder.toString(), "--bound", "P=1").ending(0))
                 .containsSubsequence("proved only provided that", "P has 1 elements", "N is an integer");
+    }
+
+    private static Path counter(Path folder, String theorems) throws IOException {
+        return Files.writeString(folder.resolve("Up_proof.tla"), """
+                ---- MODULE Up_proof ----
+                EXTENDS Integers, TLAPS
+                VARIABLE x
+                Spec == x = 0 /\\ [][x' = x + 1]_x
+                Invariant == x \\in Int
+                %s
+                ====
+                """.formatted(theorems));
+    }
+
+    @ParameterizedTest
+    @Tag("sweep")
+    @ValueSource(strings = {"", "LEMMA Same == x = x OBVIOUS"})
+    void aWrittenLemmaDoesNotChangeTheReportOfAnInduction(String lemma, @TempDir Path folder) throws IOException {
+        Path module = counter(folder, lemma + " THEOREM Good == Spec => [](x \\in Int) THEOREM Bad == Spec => [](x < 3)");
+
+        assertThat(CommandRun.of("prove", module.toString(), "--specs", folder.toString()).ending(1))
+                .containsOnlyOnce("false: the invariant implies x < 3")
+                .contains("Good is proved", "Bad is not proved", "obligations proved");
+        JsonNode json = new ObjectMapper().readTree(
+                CommandRun.of("prove", module.toString(), "--specs", folder.toString(), "--json").ending(1));
+        assertThat(json.at("/modules/0/obligations").findValuesAsText("verdict")).containsOnlyOnce("refuted");
+        assertThat(json.at("/modules/0/theorems").findValuesAsText("proved")).endsWith("true", "false");
+    }
+
+    @Test
+    @Tag("sweep")
+    void theSearchForACounterexampleLeavesAWrittenTheoremAlone(@TempDir Path folder) throws IOException {
+        String written = """
+                THEOREM Spec => [](x \\in Nat)
+                <1>1. x = 0 => x \\in Nat OBVIOUS
+                <1>2. x \\in Nat /\\ [x' = x + 1]_x => (x \\in Nat)' OBVIOUS
+                <1> QED BY <1>1, <1>2, PTL DEF Spec
+                """;
+        String module = counter(folder, written + "THEOREM Spec => []Invariant").toString();
+        assertThat(CommandRun.of("prove", module, "--specs", folder.toString()).ending(0)).contains("Always true");
+        assertThat(CommandRun.of("prove", module, "--specs", folder.toString(), "--refute").ending(3))
+                .contains("No counterexample");
+
+        counter(folder, written + "THEOREM Spec => [](x < 3)");
+        assertThat(CommandRun.of("prove", module, "--specs", folder.toString(), "--refute").ending(1)).contains("x < 3");
     }
 
     @Test

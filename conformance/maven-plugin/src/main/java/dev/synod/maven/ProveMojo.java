@@ -6,6 +6,7 @@ import dev.synod.prove.Prover;
 import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.entry.ModuleProver;
 import dev.synod.prove.entry.ModuleResult;
+import dev.synod.prove.entry.ProofListener;
 import dev.synod.prove.inference.Exclusion;
 import dev.synod.prove.inference.ExclusionSearch;
 import dev.synod.prove.modules.ProofFiles;
@@ -108,7 +109,7 @@ public final class ProveMojo extends AbstractModulesMojo {
         ProofSettings settings = (kernelOnly ? ProofSettings.DEFAULT.kernelOnly() : ProofSettings.DEFAULT)
                 .remembering(work().resolve("proofs"));
         ModuleResult result = new ModuleProver(timeLimit().map(settings::within).orElse(settings))
-                .prove(module, library, new ProofSession(), leaf -> { }, obligation -> { });
+                .prove(module, library, new ProofSession(), ProofListener.NONE);
         attempt.outline(result.session().outline());
         result.session().warnings().forEach(getLog()::warn);
         ExclusionSearch exclusions = new ExclusionSearch(module, library, "Invariant", Set.of(), timeLimit().orElse(Duration.ZERO));

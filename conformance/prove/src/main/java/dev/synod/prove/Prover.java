@@ -6,7 +6,8 @@ import dev.synod.prove.counterexamples.Examples;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.UntranslatableException;
 import dev.synod.prove.entry.ModuleProver;
-import dev.synod.prove.entry.ModuleResult;
+import dev.synod.prove.entry.ProofListener;
+import dev.synod.prove.entry.TheoremMethods;
 import dev.synod.prove.inference.SampledInduction;
 import dev.synod.prove.instance.ProofChecks;
 import dev.synod.prove.obligations.TemporalTheorems;
@@ -154,11 +155,7 @@ public final class Prover {
     }
 
     InductionResult proof(Path module, List<Path> library, Consumer<Judgement> each) {
-        ModuleResult result = entry().prove(module, library, null, leaf -> { }, each);
-        if (!result.byObligations()) {
-            result.obligations().obligations().forEach(each);
-        }
-        return result.obligations();
+        return entry().prove(module, library, null, ProofListener.ofObligations(each)).obligations();
     }
 
     private ModuleProver entry() {
@@ -184,6 +181,13 @@ public final class Prover {
         return specification;
     }
 
+    /** Reads the automatic theorems of a module, or all if it has none that stand alone. */
+    private FlatModule automatic(Path module, List<Path> library) {
+        FlatModule whole = checked(module, library, replaced);
+        return new TheoremMethods(whole.resolved(), invariant).automaticPart()
+                .map(part -> new FlatModule(TemporalTheorems.withInvariance(part), whole.syntax(), replaced)).orElse(whole);
+    }
+
     /**
      * Writes the obligations as SMT-LIB scripts, and proves nothing. An obligation may have several scripts, and holds if all are
      * unsatisfiable. One that is trivial or has no translation has none.
@@ -196,7 +200,7 @@ public final class Prover {
      */
     public int export(Path module, List<Path> library, Path folder) throws IOException {
         try {
-            return Exporting.write(new Induction(checked(module, library, replaced), invariant, without, sizes), folder);
+            return Exporting.write(new Induction(automatic(module, library), invariant, without, sizes), folder);
         } catch (UntranslatableException e) {
             throw untranslatable(module, e);
         }
@@ -216,7 +220,7 @@ public final class Prover {
     }
 
     InductionResult refutation(Path module, List<Path> library) {
-        FlatModule specification = checked(module, library, replaced);
+        FlatModule specification = automatic(module, library);
         InductionResult result = refuting(specification, module, library, (refuting, induction) -> refuting.refute(),
                 induction -> Refuting.result(specification,
                         new KernelInduction(induction, invariant, sizes, module, library, limit.multipliedBy(LONG)).counterexample()));
@@ -274,7 +278,7 @@ public final class Prover {
                     .forEach((conjunct, shown) -> written.put(conjunct, Refuting.judged(shown)));
         }
         written.forEach((conjunct, shown) -> each.accept(new Needed(conjunct, shown)));
-        return refuting(checked(module, library, replaced), module, library, (refuting, induction) -> {
+        return refuting(automatic(module, library), module, library, (refuting, induction) -> {
             int longer = (int) limit.toMillis();
             int briefly = Math.min(BRIEFLY, longer);
             SampledInduction sampled = new SampledInduction(induction, invariant, sizes, module, library);
@@ -390,7 +394,7 @@ public final class Prover {
         try {
             FlatModule specification = checked(module, library, Map.of());
             findings(specification, module, library).forEach(warning -> why.accept(warning.toString()));
-            InductionResult lemmas = replacing(Map.of()).kernelOnly().entry().lemmas(module, library);
+            InductionResult lemmas = replacing(Map.of()).entry().lemmas(module, library);
             lemmas.obligations().forEach(lemma -> lemma.story().forEach(why));
             if (!lemmas.isProved()) {
                 return new Suggestion(List.of(), 0, 0, List.of(), Optional.empty());

@@ -1,7 +1,6 @@
 package dev.synod.prove;
 
-import dev.synod.prove.entry.ProofMethod;
-import dev.synod.spec.sany.ProofReader;
+import dev.synod.prove.language.ProofChecker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +29,7 @@ public final class BundledProofs {
 
     /** Returns whether one induction decides a module. */
     public static boolean isAutomatic(Path module, List<Path> library) {
-        return ProofMethod.isOneInduction(ProofReader.read(module, library).resolved(), "Invariant");
+        return !ProofChecker.isFor(module, library);
     }
 
     private static synchronized void find() throws IOException {

@@ -87,13 +87,23 @@ class CitedLemmasTest {
             LEMMA Grows == K \\in Nat OMITTED USE Grows;                                      OMITTED
             LEMMA Wrong == FALSE LEMMA Grows == K \\in Nat BY Wrong USE Grows;                uses Wrong, which is not proved
             USE K > 0 LEMMA Grows == K \\in Nat BY Whole USE Grows;                           which is not proved
-            LEMMA K \\in Nat BY Whole DEF Step;                                               does not follow
             """)
     void aLemmaThatIsNotProvedStopsTheProof(String lemmas, String reason) throws IOException {
         ProofResult result = prove(new Prover(), module("Steps_proof", "EXTENDS Steps\n" + lemmas + "\n" + THEOREM));
 
         assertThat(result.verdict()).isEqualTo(ProofVerdict.UNKNOWN);
         assertThat(result.obligations()).singleElement().satisfies(lemma -> assertThat(lemma.reason()).contains(reason));
+    }
+
+    @Test
+    void aFalseLemmaThatIsNotCitedLeavesTheInductionItsResult() throws IOException {
+        ProofResult result = prove(new Prover(),
+                module("Steps_proof", "EXTENDS Steps\nLEMMA K \\in Nat BY Whole\n" + LEMMA + "USE Grows\n" + THEOREM));
+
+        assertThat(result.verdict()).isEqualTo(ProofVerdict.UNKNOWN);
+        assertThat(result.obligations().get(0).reason()).contains("does not follow");
+        assertThat(result.obligations()).hasSizeGreaterThan(2);
+        assertThat(result.proved()).isEqualTo(result.obligations().size() - 1);
     }
 
     @Test

@@ -9,7 +9,8 @@ import dev.synod.prove.Prover;
 import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.entry.ModuleProver;
 import dev.synod.prove.entry.ModuleResult;
-import dev.synod.prove.entry.ProofMethod;
+import dev.synod.prove.entry.ProofListener;
+import dev.synod.prove.entry.TheoremMethods;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.language.CheckedLeaf;
 import dev.synod.prove.modules.ProofFiles;
@@ -60,9 +61,8 @@ final class ProofCheck {
     /** Looks briefly for a counterexample to an automatic proof that has changed. Finding none says nothing. */
     void glance(String what, Findings findings) {
         try {
-            // Beside written proofs, the invariant need not be inductive alone, nor imply every property.
             if (Files.exists(passedMarker())
-                    || !ProofMethod.isOneInduction(ProofReader.read(module, library).resolved(), ProofFiles.INVARIANT)) {
+                    || TheoremMethods.read(module, library, ProofFiles.INVARIANT).automaticPart().isEmpty()) {
                 return;
             }
             InductionResult result = Obligations.refute(new Prover().within(GLANCE), module, library);
@@ -114,8 +114,7 @@ final class ProofCheck {
     private Result prove(ProofResults.Attempt attempt) throws IOException {
         try {
             ModuleResult result = new ModuleProver(ProofSettings.DEFAULT.remembering(cache)).prove(module, library,
-                    new ProofSession(),
-                    leaf -> {
+                    new ProofSession(), ProofListener.of(leaf -> {
                         if (leaf.standing() == CheckedLeaf.Standing.WRONG || leaf.standing() == CheckedLeaf.Standing.OPEN) {
                             // A wrong step of another module leaves this one unknown, as it does for the command.
                             boolean own = module.endsWith(leaf.place().module() + ".tla");
@@ -125,7 +124,7 @@ final class ProofCheck {
                         if (obligation.isRefuted()) {
                             end(true, obligation.story());
                         }
-                    });
+                    }));
             attempt.outline(result.session().outline());
             result.obligations().firstFailure().map(Judgement::story).ifPresent(failure::addAll);
             return result(result.verdict(), !result.session().unconfirmed().isEmpty());

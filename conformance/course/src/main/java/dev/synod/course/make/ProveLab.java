@@ -6,6 +6,7 @@ import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.entry.ModuleProver;
 import dev.synod.prove.entry.ProofMethod;
+import dev.synod.prove.entry.TheoremMethods;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.obligations.ConstantLemmas;
 import dev.synod.prove.obligations.GivenLemmas;
@@ -69,8 +70,8 @@ public final class ProveLab {
     private final Path module;
     /** Whether no theorem is proved from an invariant that the module itself defines. */
     private final boolean written;
-    /** Whether the reference solution keeps its lemmas, because more than an induction may cite them. */
-    private final boolean keepsLemmas;
+    /** The theorems about variables that have a written proof. */
+    private final List<Step> inSteps;
     private final List<Path> folders;
     private final ResolvedSpec proof;
     private final List<String> lines;
@@ -95,7 +96,7 @@ public final class ProveLab {
         this.lines = new ArrayList<>(proof.sources().getOrDefault(proof.name(), List.of()));
         this.written = proof.definition("Invariant").filter(invariant -> isOwn(invariant.position())).isEmpty()
                 || proof.statements().stream().noneMatch(this::isAutomatic);
-        this.keepsLemmas = !ProofMethod.isOneInduction(proof, "Invariant");
+        this.inSteps = new TheoremMethods(proof, "Invariant").writtenAboutVariables();
     }
 
     private boolean isAutomatic(Step step) {
@@ -123,10 +124,10 @@ public final class ProveLab {
         Optional<ProveLab> withSteps = Optional.empty();
         for (Path file : proofs) {
             ProveLab lab = new ProveLab(subject, file);
-            if (!lab.keepsLemmas && !lab.written && lab.extendedProofs().isEmpty()) {
+            if (!lab.written && lab.inSteps.isEmpty() && lab.extendedProofs().isEmpty()) {
                 return Optional.of(lab);
-            } else if (lab.keepsLemmas && file.endsWith(subject.moduleName() + "_proof.tla")
-                    && (!lab.written || WrittenInvariance.last(lab.proof).isPresent())) {
+            } else if (file.endsWith(subject.moduleName() + "_proof.tla")
+                    && (!lab.written || !lab.inSteps.isEmpty() && WrittenInvariance.last(lab.proof).isPresent())) {
                 withSteps = Optional.of(lab);
             }
         }
@@ -147,7 +148,7 @@ public final class ProveLab {
         for (Path file : named) {
             others.removeAll(ModuleScan.files(file, List.of()));
         }
-        return Stream.concat(named.stream(), others.stream().filter(file -> file.startsWith(subject.specs()))).toList();
+        return Stream.concat(named.stream(), others.stream().filter(file -> file.startsWith(subject.specs())).sorted()).toList();
     }
 
     private boolean isOwn(Position position) {
@@ -159,7 +160,7 @@ public final class ProveLab {
         proof.statements().stream().filter(step -> isOwn(step.position()) && (step.claim() instanceof Step.Assume || isGoal(step)))
                 .forEach(this::read);
         int extension = IntStream.range(0, lines.size()).filter(i -> lines.get(i).startsWith("EXTENDS")).findFirst().orElseThrow();
-        if (!keepsLemmas) {
+        if (!written) {
             assumeLemmas(extension);
         }
         Optional<WrittenInvariance> main = WrittenInvariance.last(proof).filter(any -> written);
@@ -171,7 +172,7 @@ public final class ProveLab {
         main.ifPresent(last -> readWritten(last.theorem(), draft));
         List<String> lemmas = (written ? main.flatMap(WrittenInvariance::invariant) : proof.definition("Invariant")).map(this::lemmas)
                 // Among written proofs, only an automatic theorem Spec => []P earns the points for a conjunct.
-                .filter(any -> written || !keepsLemmas || proof.statements().stream().anyMatch(this::provesInvariant))
+                .filter(any -> written || inSteps.isEmpty() || proof.statements().stream().anyMatch(this::provesInvariant))
                 .orElse(List.of());
         main.filter(any -> !lemmas.isEmpty()).ifPresent(theorem -> theorem.claimInvariant(lines));
         lemmas.forEach(lemma -> give(Exprs.name(proof.definition(lemma).orElseThrow())));
@@ -237,16 +238,28 @@ public final class ProveLab {
         return theorems.getOrDefault(property, specification) + " => []" + property;
     }
 
-    /** The lemmas about constants are no part of the task. Their proofs are checked and left out, and the cited ones become assumptions. */
+    /** Returns whether a lemma or a USE stays in the reference solution, because more than the induction may need it. */
+    private boolean stays(Step step) {
+        List<Step> statements = proof.statements();
+        boolean beforeSteps = inSteps.stream().anyMatch(theorem -> statements.indexOf(theorem) > statements.indexOf(step));
+        List<Definition> used = step.claim() instanceof Step.Use ? GivenLemmas.cited(step).toList() : List.of();
+        return isOwn(step.position()) && (beforeSteps || used.stream().anyMatch(ProofMethod::needsWrittenProofs)
+                || statements.stream().anyMatch(lemma -> lemma.name() != null && used.contains(lemma.name()) && stays(lemma)));
+    }
+
+    /** The other lemmas about constants are no part of the task. They are checked and left out; the cited ones become assumptions. */
     private void assumeLemmas(int extension) throws IOException {
-        new ModuleProver(ProofSettings.DEFAULT).lemmas(module, List.of()).firstFailure().ifPresent(open -> {
-            throw new UnusableInputException(module.toString(), "no proof of " + open.name(), "lemmas that the kernel confirms",
-                    "run synod prove on this module to see why, and correct the lemma or its proof");
-        });
-        Map<String, String> proved = ProofModule.cited(FlatModule.read(module, List.of(), Map.of())).stream()
+        ResolvedSpec rest = proof.withStatements(proof.statements().stream().filter(step -> !stays(step)).toList());
+        Map<String, String> proved = ProofModule.cited(new FlatModule(rest, ProofReader.syntax(module, folders))).stream()
                 .collect(Collectors.toMap(ProofModule.Theorem::name, lemma -> ProofModule.name(lemma.statement())));
-        List<Step> lemmas = ConstantLemmas.written(proof);
-        for (Step step : proof.statements()) {
+        List<Step> lemmas = ConstantLemmas.written(rest);
+        if (!lemmas.isEmpty() || !proved.isEmpty()) {
+            new ModuleProver(ProofSettings.DEFAULT).lemmas(module, List.of()).firstFailure().ifPresent(open -> {
+                throw new UnusableInputException(module.toString(), "no proof of " + open.name(), "lemmas that the kernel confirms",
+                        "run synod prove on this module to see why, and correct the lemma or its proof");
+            });
+        }
+        for (Step step : rest.statements()) {
             Position whole = step.position();
             Definition name = step.name();
             String formula = name == null ? null : proved.get(name.name());

@@ -9,9 +9,11 @@ import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.entry.ModuleProver;
 import dev.synod.prove.entry.ModuleResult;
 import dev.synod.prove.entry.ProofEntry;
+import dev.synod.prove.entry.ProofListener;
 import dev.synod.prove.entry.ProofMethod;
 import dev.synod.prove.language.CheckedLeaf;
 import dev.synod.prove.obligations.ConstantLemmas;
+import dev.synod.prove.obligations.GivenLemmas;
 import dev.synod.prove.obligations.TemporalTheorems;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
@@ -35,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -157,7 +160,8 @@ final class SubmittedProofs {
         InductionOptions options = steps && !onlyCitations ? InductionOptions.NO_INDUCTION : InductionOptions.DEFAULT;
         Claims whole;
         try {
-            whole = asSubmitted(spec, module, specification, properties, new ModuleProver(settings(module, limit), options));
+            whole = asSubmitted(spec, module, specification, properties, new ModuleProver(settings(module, limit), options),
+                    onlyCitations);
         } catch (CancellationException | UnusableInputException e) {
             return automatic(spec, module, specification, properties, limit);
         }
@@ -202,20 +206,27 @@ final class SubmittedProofs {
     /**
      * Gives credit for the theorems that a module states and proves.
      *
+     * @param onlyCitations whether no theorem about variables has steps
      * @throws CancellationException at the first failure of an induction that all of them need
      */
-    private static Claims asSubmitted(ResolvedSpec spec, Path module, String specification, List<String> properties, ModuleProver prover) {
+    private static Claims asSubmitted(ResolvedSpec spec, Path module, String specification, List<String> properties, ModuleProver prover,
+            boolean onlyCitations) {
         List<String> story = new ArrayList<>();
-        ModuleResult result = prover.prove(module, List.of(), null, leaf -> {
+        Consumer<CheckedLeaf> leaves = leaf -> {
             if (!leaf.story().isEmpty()) {
                 story.add(leaf.place() + " " + leaf.step() + " of " + leaf.theorem() + ":");
                 leaf.story().forEach(line -> story.add("  " + line));
             }
-        }, obligation -> {
-            if (!obligation.isProved()) {
+        };
+        // Partial credit replaces such a result, unless a theorem builds on another.
+        boolean replaceable = onlyCitations && spec.definition("Invariant").isPresent()
+                && spec.statements().stream().flatMap(GivenLemmas::cited).noneMatch(ProofMethod::needsWrittenProofs);
+        Consumer<Judgement> obligations = obligation -> {
+            if (replaceable && !obligation.isProved()) {
                 throw new CancellationException();
             }
-        });
+        };
+        ModuleResult result = prover.prove(module, List.of(), null, new ProofListener(leaves, obligations, leaves, obligations));
         List<ProofEntry> unconfirmed = result.entries().stream().filter(entry -> entry.holds() && entry.unconfirmed()).toList();
         unconfirmed.forEach(entry -> story.add(entry.result().name() + " is unconfirmed. " + FOR_THE_TEACHER));
         StatedInvariants stated = new StatedInvariants(spec.definition(specification).orElseThrow());

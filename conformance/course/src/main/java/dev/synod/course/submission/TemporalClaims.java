@@ -3,6 +3,7 @@ package dev.synod.course.submission;
 import dev.synod.prove.entry.ModuleProver;
 import dev.synod.prove.entry.ModuleResult;
 import dev.synod.prove.entry.ProofEntry;
+import dev.synod.prove.entry.ProofListener;
 import dev.synod.prove.obligations.TemporalTheorems;
 import dev.synod.prove.results.Judgement;
 import dev.synod.spec.resolved.Position;
@@ -30,7 +31,7 @@ record TemporalClaims(StatedInvariants stated, boolean undecided, List<String> s
         if (theorems.isEmpty()) {
             return new TemporalClaims(stated, false, List.of("The module states no such theorem."));
         }
-        ModuleResult result = prover.prove(module, List.of(), null, leaf -> { }, obligation -> { });
+        ModuleResult result = prover.prove(module, List.of(), null, ProofListener.NONE);
         List<Judgement> obligations = result.obligations().obligations();
         List<Position> proved = result.entries().stream().filter(ProofEntry::isConfirmed).map(ProofEntry::position).toList();
         // Rewriting may have moved a theorem within its line.

@@ -32,10 +32,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Proves the automatic theorems of a module.
@@ -53,7 +51,8 @@ final class AutomaticProofs {
     private final ResolvedSpec spec;
     private final ProofSettings settings;
     private final InductionOptions options;
-    private final boolean alone;
+    private final TheoremMethods methods;
+    private final boolean claimsInherited;
     private final String invariant;
     private final Path file;
     private final List<Path> folders;
@@ -61,8 +60,8 @@ final class AutomaticProofs {
     private final Map<Position, Integer> depths = new HashMap<>();
     /** The attempts at each stage. Each leaves out the theorems whose properties have failed in the one before. */
     private final Map<Integer, List<Stage>> stages = new TreeMap<>();
-    private @Nullable Consumer<Judgement> listener;
-    private boolean abandoned;
+    private final ObligationList obligations = new ObligationList();
+    private boolean strict;
 
     /**
      * The result for one theorem.
@@ -92,12 +91,16 @@ final class AutomaticProofs {
         this.folders = folders;
         spec = module.spec();
         invariant = options.invariant();
-        alone = isAlone(spec, invariant);
+        methods = new TheoremMethods(spec, invariant);
+        claimsInherited = methods.claimsInherited();
+        boolean inducts = claimsInherited || methods.hasAutomatic();
         spec.statements().forEach(step -> statements.put(step.position(), step));
         statements.forEach((position, step) -> {
-            if (isHint(step)) {
+            // A formula after USE is a claim only for a written proof. The induction reports that it ignores it.
+            boolean unused = step.claim() instanceof Step.Use && inducts && !methods.precedesWritten(step);
+            if (isHint(step) || unused) {
                 module.theorems().remove(position);
-            } else if (ProofMethod.isOwn(spec, step) && method(step) == ProofMethod.AUTOMATIC) {
+            } else if (ProofMethod.isOwn(spec, step) && methods.of(step) == ProofMethod.AUTOMATIC) {
                 module.leaveToInduction(position);
             }
         });
@@ -107,13 +110,12 @@ final class AutomaticProofs {
         return module;
     }
 
-    /** Returns whether the module is one automatic proof. It then claims all invariants that it inherits, too. */
-    boolean isAlone() {
-        return alone;
+    TheoremMethods methods() {
+        return methods;
     }
 
-    static boolean isAlone(ResolvedSpec spec, String invariant) {
-        return spec.definition(invariant).isPresent() && ProofMethod.isOneInduction(spec, invariant);
+    ObligationList obligations() {
+        return obligations;
     }
 
     boolean infersTypes() {
@@ -123,15 +125,18 @@ final class AutomaticProofs {
     /** Returns the statements that need a verdict, the module's own first. */
     List<Fact.Source> claims() {
         Stream<Step> inherited = spec.statements().stream()
-                .filter(step -> alone && !ProofMethod.isOwn(spec, step) && isAutomatic(step));
-        return Stream.concat(module.theorems().values().stream().filter(this::isClaimed).map(Walk.Theorem::source),
+                .filter(step -> claimsInherited && !ProofMethod.isOwn(spec, step) && isAutomatic(step));
+        return Stream.concat(module.theorems().values().stream().map(Walk.Theorem::source),
                 inherited.map(module::source)).toList();
     }
 
-    /** A formula after USE is no claim of an automatic proof, which reports that it ignores it. */
-    boolean isClaimed(Walk.Theorem theorem) {
-        return !alone || Objects.requireNonNull(statements.get(theorem.source().position()))
-                .claim() instanceof Step.Assert;
+    /** Returns whether some theorem has no other proof than an induction. */
+    boolean hasInduction() {
+        return methods.hasAutomatic() || claimsInherited && spec.statements().stream().anyMatch(this::isAutomatic);
+    }
+
+    boolean promisesCounterexample() {
+        return claimsInherited && hasInduction();
     }
 
     List<Position> hints() {
@@ -140,18 +145,15 @@ final class AutomaticProofs {
     }
 
     /**
-     * Runs the induction for a listener, which must get each obligation once, so there is no second attempt.
+     * Makes an induction that cannot be stated an error, unless the result of a written proof would be lost.
      *
-     * @throws UnusableInputException if the module states no induction
+     * @throws UnusableInputException if the module has no written proof, and states no induction either
      */
-    void proveOnce(Consumer<Judgement> each) {
-        listener = each;
-        run(spec.statements().stream().filter(this::isAutomatic).mapToInt(this::stage).min().orElse(0));
-    }
-
-    /** Leaves the automatic theorems open without trying them. */
-    void abandon() {
-        abandoned = true;
+    void requireInduction() {
+        strict = methods.writtenAboutVariables().isEmpty();
+        if (methods.written().isEmpty() && !hasInduction()) {
+            run(0);
+        }
     }
 
     /** Returns the module as each successful induction has seen it. */
@@ -169,7 +171,9 @@ final class AutomaticProofs {
     boolean needsTest(Position statement) {
         boolean restricted = !options.sizes().isEmpty()
                 || results().stream().anyMatch(result -> !result.provisos().isEmpty());
-        return !alone && options.replaced().isEmpty() && !(restricted && depth(statement) > 0);
+        Step theorem = statements.get(statement);
+        boolean tested = theorem != null && isAutomatic(theorem) && !TemporalTheorems.includes(theorem);
+        return !tested && options.replaced().isEmpty() && !(restricted && depth(statement) > 0);
     }
 
     /** Returns the result for the theorem with a statement; empty if it is not automatic. */
@@ -177,8 +181,6 @@ final class AutomaticProofs {
         Step theorem = statements.get(statement);
         if (theorem == null || !isAutomatic(theorem)) {
             return Optional.empty();
-        } else if (abandoned) {
-            return Optional.of(new Outcome(List.of(UNTRIED), List.of(), false, List.of()));
         }
         Stage stage = run(stage(theorem)).stream().filter(attempt -> attempt.members().contains(theorem))
                 .reduce((earlier, later) -> later).orElseThrow();
@@ -191,7 +193,7 @@ final class AutomaticProofs {
 
     /** Runs the induction for which the module has hints, even if none of its own theorems has asked for it. */
     void followHints() {
-        if (!abandoned && !hints().isEmpty()) {
+        if (!hints().isEmpty()) {
             run(0);
         }
     }
@@ -217,13 +219,8 @@ final class AutomaticProofs {
         return Stream.concat(induction.stream(), Stream.of(UNTRIED)).toList();
     }
 
-    private ProofMethod method(Step step) {
-        return spec.definition(invariant).isEmpty() || GivenLemmas.isBundled(step) ? ProofMethod.WRITTEN
-                : ProofMethod.of(spec, step, invariant);
-    }
-
     private boolean isHint(Step step) {
-        return method(step) == ProofMethod.HINT;
+        return methods.of(step) == ProofMethod.HINT;
     }
 
     boolean isAutomatic(Position statement) {
@@ -231,10 +228,10 @@ final class AutomaticProofs {
     }
 
     private boolean isAutomatic(Step step) {
-        ProofMethod method = method(step);
+        ProofMethod method = methods.of(step);
         if (!ProofMethod.isOwn(spec, step)) {
             return method == ProofMethod.AUTOMATIC && GivenLemmas.statement(step).level() == Level.TEMPORAL
-                    && (alone || isOnlyStated(step))
+                    && (claimsInherited || isOnlyStated(step))
                     && (!TemporalTheorems.includes(step) || TemporalTheorems.claimed(spec).contains(step));
         }
         return method == ProofMethod.AUTOMATIC || method == ProofMethod.EITHER && !hasProvedLeaves(step);
@@ -285,7 +282,7 @@ final class AutomaticProofs {
     /** A stage repeats the invariants of the earlier ones, because its induction may need what they cite. */
     private boolean isMember(Step step, int number) {
         if (step.claim() instanceof Step.Use use) {
-            boolean counts = !use.hide() || alone || !use.evidence().definitions().isEmpty();
+            boolean counts = !use.hide() || !methods.precedesWritten(step) || !use.evidence().definitions().isEmpty();
             return counts && (ProofMethod.isOwn(spec, step) || spec.definition(invariant)
                     .filter(found -> found.position().module().equals(step.position().module())).isPresent());
         }
@@ -302,26 +299,47 @@ final class AutomaticProofs {
     }
 
     private List<Stage> attempts(int number, List<Step> members) {
-        Stage first = prove(number, members);
         List<Step> unhidden = members.stream().filter(step -> !(step.claim() instanceof Step.Use use && use.hide()))
                 .toList();
+        // A HIDE may be meant for the written proofs.
+        boolean mayUnfold = unhidden.size() < members.size() && !methods.written().isEmpty();
+        boolean quiet = isSecondChance(members);
+        Stage first = prove(number, members, !quiet && !mayUnfold);
         boolean decided = first.whole().isProved() ? !first.whole().isUnconfirmed() : first.whole().isRefuted();
-        if (!decided && !alone && unhidden.size() < members.size()) {
-            // The HIDE may be meant for the written proofs.
-            Stage unfolded = prove(number, unhidden);
+        if (!decided && mayUnfold) {
+            Stage unfolded = prove(number, unhidden, false);
             first = unfolded.whole().isProved() ? unfolded : first;
         }
-        return withoutFailedProperties(number, members, first);
-    }
-
-    private List<Stage> withoutFailedProperties(int number, List<Step> members, Stage first) {
-        List<Step> rest = members.stream()
-                .filter(step -> !ProofMethod.isOwn(spec, step) || !statesAFailedProperty(first, step)).toList();
-        if (listener != null || rest.size() == members.size() || rest.stream().noneMatch(this::isAutomatic)) {
+        List<Step> rest = withoutFailedProperties(members, first);
+        if (!options.whole() || rest.size() == members.size() || rest.stream().noneMatch(this::isAutomatic)) {
+            obligations.add(first.whole().obligations(), quiet);
             return List.of(first);
         }
+        obligations.add(first.induction().obligations(), quiet);
         Stage failed = new Stage(first.selection(), members, first.induction(), first.induction());
         return Stream.concat(Stream.of(failed), attempts(number, rest).stream()).toList();
+    }
+
+    /** Returns whether a stage is only for theorems whose written proofs have failed. Their leaves explain it. */
+    private boolean isSecondChance(List<Step> members) {
+        List<Step> own = members.stream().filter(step -> ProofMethod.isOwn(spec, step) && isAutomatic(step)).toList();
+        return !own.isEmpty() && own.stream().map(step -> module.theorems().get(step.position()))
+                .allMatch(AutomaticProofs::isMeantAsWritten);
+    }
+
+    /** PTL shows that the author meant a written proof, whose verdict then stands. */
+    static boolean isMeantAsWritten(Walk.Theorem theorem) {
+        return theorem.leaves().get(theorem.leaves().size() - 1).citesTemporalLogic();
+    }
+
+    private List<Step> withoutFailedProperties(List<Step> members, Stage stage) {
+        return members.stream().filter(step -> !ProofMethod.isOwn(spec, step) || !statesAFailedProperty(stage, step))
+                .toList();
+    }
+
+    private static boolean failsOnlyInProperties(InductionResult induction) {
+        return !induction.isProved()
+                && induction.obligations().stream().allMatch(each -> each.isProved() || each.property());
     }
 
     /**
@@ -330,7 +348,7 @@ final class AutomaticProofs {
      */
     private boolean statesAFailedProperty(Stage stage, Step theorem) {
         List<Judgement> failures = stage.induction().obligations().stream().filter(each -> !each.isProved()).toList();
-        if (failures.isEmpty() || !failures.stream().allMatch(Judgement::property)) {
+        if (!failsOnlyInProperties(stage.induction())) {
             return false;
         }
         FlatModule own = new FlatModule(spec.withStatements(List.of(theorem)), module.syntax());
@@ -339,7 +357,8 @@ final class AutomaticProofs {
                 .anyMatch(name -> failures.stream().anyMatch(failure -> failure.goal().equals(name)));
     }
 
-    private Stage prove(int number, List<Step> members) {
+    /** Runs an induction. If it is live, each obligation is told at once, unless a further attempt may replace it. */
+    private Stage prove(int number, List<Step> members, boolean live) {
         List<Step> available = cited(members.stream())
                 .filter(step -> !members.contains(step) && depth(step.position()) <= number).toList();
         AutomaticStage selection = new AutomaticStage(module, members, available);
@@ -348,11 +367,14 @@ final class AutomaticProofs {
         try {
             FlatModule view = new FlatModule(selection.view(), module.syntax(), options.replaced());
             whole = Obligations.proveAssumingLemmas(settings, options, view, file, folders,
-                    selection.assumesInvariants(),
-                    listener == null ? obligation -> { } : listener, induction::add);
+                    selection.assumesInvariants(), obligation -> {
+                        if (live && induction.stream().noneMatch(AutomaticProofs::failsOnlyInProperties)) {
+                            obligations.tell(obligation);
+                        }
+                    }, induction::add);
             whole = whole.afterFindings(IgnoredCitations.of(view, invariant)).plusNotes(notes(whole));
         } catch (UnusableInputException e) {
-            if (listener != null) {
+            if (strict) {
                 throw e;
             }
             induction.clear();

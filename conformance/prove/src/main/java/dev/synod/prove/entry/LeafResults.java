@@ -14,8 +14,8 @@ import dev.synod.prove.language.CheckedLeaf.Standing;
 import dev.synod.prove.language.CheckedTheorem;
 import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.Walk;
+import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.reports.Diagnosis;
-import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
 import dev.synod.spec.Origin;
 import dev.synod.spec.resolved.Position;
@@ -24,9 +24,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Waits for the leaves of theorems, explains their failures and reports them. An automatic theorem is one leaf. */
@@ -41,11 +42,11 @@ final class LeafResults {
     private final Set<List<String>> shownNotes = new HashSet<>();
     private final ProofModules modules;
     private final ModuleProofs root;
-    private final Consumer<CheckedLeaf> each;
+    private final ProofListener listener;
 
-    LeafResults(ProofModules modules, Consumer<CheckedLeaf> each) {
+    LeafResults(ProofModules modules, ProofListener listener) {
         this.modules = modules;
-        this.each = each;
+        this.listener = listener;
         root = modules.root().module();
     }
 
@@ -67,15 +68,29 @@ final class LeafResults {
                 boolean refuted = leaf.standing() == Standing.OPEN && FalseLiveness.refutes(story);
                 leaf = with(leaf, refuted ? Standing.WRONG : leaf.standing(), story);
             }
-            // The verdict "refuted" on an automatic proof promises a counterexample to induction.
-            if (leaf.standing() == Standing.WRONG && modules.root().isAlone()) {
+            // Where only an induction speaks of the variables, "refuted" promises a counterexample to it.
+            if (leaf.standing() == Standing.WRONG && modules.root().promisesCounterexample()) {
                 leaf = with(leaf, Standing.OPEN, leaf.story());
+            }
+            if (module.equals(root) && isOnlyStated(leaf) && lacksMethod(theorem)) {
+                leaf = with(leaf, leaf.standing(),
+                        Stream.concat(leaf.story().stream(), Stream.of("It " + ProofModule.OTHER_FORM)).toList());
             }
             leaves.add(leaf);
             report(module, leaf);
         }
         module.remember(theorem, leaves);
         return leaves;
+    }
+
+    private static boolean isOnlyStated(CheckedLeaf leaf) {
+        return leaf.standing() == Standing.OMITTED && leaf.step().isEmpty();
+    }
+
+    /** Returns whether a theorem has no proof, in a module whose induction it may have been meant for. */
+    private boolean lacksMethod(Walk.Theorem theorem) {
+        return modules.root().hasInduction() && root.spec().statements().stream()
+                .anyMatch(step -> step.position().equals(theorem.source().position()) && step.proof() == null);
     }
 
     List<CheckedLeaf> automatic(ModuleProofs module, Fact.Source statement, AutomaticProofs.Outcome outcome) {
@@ -90,25 +105,28 @@ final class LeafResults {
         List<CheckedLeaf> leaves = leaves(theorem, tried, outcome);
         for (int i = 0; i < leaves.size(); i++) {
             module.observer().checked(theorem, i, leaves.get(i));
-            report(module, leaves.get(i));
+            if (module.equals(root) && areTold(outcome.failures()) && !AutomaticProofs.isMeantAsWritten(theorem)) {
+                listener.asLeaves().accept(leaves.get(i));
+            } else {
+                report(module, leaves.get(i));
+            }
         }
         return leaves;
     }
 
     /** A theorem of another module that is only stated has no step to show, and the root may yet prove it. */
     private void report(ModuleProofs module, CheckedLeaf leaf) {
-        boolean onlyStated = leaf.standing() == Standing.OMITTED && leaf.step().isEmpty();
         if (module.equals(root)) {
-            each.accept(leaf);
-        } else if (leaf.standing() != Standing.PROVED && !onlyStated) {
+            listener.leaves().accept(leaf);
+        } else if (leaf.standing() != Standing.PROVED && !isOnlyStated(leaf)) {
             elsewhere.add(leaf);
-            each.accept(leaf);
+            listener.leaves().accept(leaf);
         }
     }
 
     CheckedLeaf unchecked(String name, Origin place, String why) {
         CheckedLeaf leaf = new CheckedLeaf(name, "", place, Standing.UNCHECKED, List.of(why));
-        each.accept(leaf);
+        listener.leaves().accept(leaf);
         return leaf;
     }
 
@@ -150,8 +168,7 @@ final class LeafResults {
         }
         int last = tried.size() - 1;
         CheckedLeaf whole = tried.get(last);
-        // PTL shows that the author meant a written proof, whose verdict then stands.
-        boolean meantAsWritten = theorem.leaves().get(last).citesTemporalLogic();
+        boolean meantAsWritten = AutomaticProofs.isMeantAsWritten(theorem);
         List<String> story = new ArrayList<>(meantAsWritten ? whole.story() : List.of());
         story.add(meantAsWritten ? "The automatic proof fails too" : "The automatic proof fails");
         if (outcome.failures().stream().anyMatch(explained::contains)) {
@@ -166,9 +183,21 @@ final class LeafResults {
         return leaves;
     }
 
-    /** Returns the failures of some inductions that belong to no theorem which has been reported. */
-    List<String> remaining(List<InductionResult> results) {
-        return explain(results.stream().flatMap(result -> result.obligations().stream()).toList());
+    /** Returns a result for the failures of the root's inductions that belong to no reported theorem, if any. */
+    Optional<CheckedTheorem> remaining(Origin place) {
+        List<Judgement> failures = modules.root().results().stream().flatMap(result -> result.obligations().stream())
+                .filter(one -> !one.isProved() && !explained.contains(one)).toList();
+        if (failures.isEmpty()) {
+            return Optional.empty();
+        }
+        CheckedLeaf leaf = new CheckedLeaf("The induction", "", place, Standing.UNCHECKED,
+                List.of(String.join("\n    ", explain(failures))));
+        (areTold(failures) ? listener.asLeaves() : listener.leaves()).accept(leaf);
+        return Optional.of(new CheckedTheorem(leaf.theorem(), List.of(leaf), Set.of()));
+    }
+
+    private boolean areTold(List<Judgement> failures) {
+        return failures.stream().allMatch(modules.root().obligations()::isTold);
     }
 
     private List<String> explain(List<Judgement> obligations) {

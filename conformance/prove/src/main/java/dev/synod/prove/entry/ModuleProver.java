@@ -3,58 +3,64 @@ package dev.synod.prove.entry;
 import dev.synod.prove.backends.InductionOptions;
 import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.encoding.sorted.FlatModule;
-import dev.synod.prove.language.CheckedLeaf;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.results.InductionResult;
-import dev.synod.prove.results.Judgement;
 import dev.synod.spec.sany.ProofReader;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Proves all theorems of a module, automatic and written. */
+/**
+ * Proves all theorems of a module, automatic and written.
+ *
+ * @param strict whether an induction that cannot be stated is an error, where no written proof has a result to lose
+ */
 @NullMarked
-public record ModuleProver(ProofSettings settings, InductionOptions options) {
+public record ModuleProver(ProofSettings settings, InductionOptions options, boolean strict) {
+    public ModuleProver(ProofSettings settings, InductionOptions options) {
+        this(settings, options, true);
+    }
+
     public ModuleProver(ProofSettings settings) {
         this(settings, InductionOptions.DEFAULT);
     }
 
+    /** Returns a prover that leaves the theorems of such an induction open instead. */
+    public ModuleProver lenient() {
+        return new ModuleProver(settings, options, false);
+    }
+
     /**
-     * Proves a module. A listener may end the proof by throwing an exception.
+     * Proves a module.
      *
-     * @param session     receives the outline, and keeps failed leaves for the next check; may be null
-     * @param leaves      receives the leaves in the order of the text, and the failed ones of cited modules. An
-     *                    automatic theorem counts as one
-     * @param obligations if not null, receives the obligations instead where one induction decides the whole module
-     * @throws dev.synod.tlc.UnusableInputException if the module does not parse, or those obligations cannot be stated
+     * @param session receives the outline, and keeps failed leaves for the next check; may be null
+     * @throws dev.synod.tlc.UnusableInputException if the module does not parse, or has such an error
      */
-    public ModuleResult prove(Path module, List<Path> library, @Nullable ProofSession session,
-            Consumer<CheckedLeaf> leaves, @Nullable Consumer<Judgement> obligations) {
+    public ModuleResult prove(Path module, List<Path> library, @Nullable ProofSession session, ProofListener listener) {
         ProofSession kept = session == null ? new ProofSession() : session;
         boolean edited = kept.hasEnded();
-        try (ProofModules modules = read(module, library, kept)) {
+        try (ProofModules modules = read(module, library, settings, kept)) {
             if (edited) {
                 modules.root().module().endAtAForgottenDefinition();
             }
-            ModuleResult result = new ProofRun(modules, leaves, obligations).check();
+            ModuleResult result = new ProofRun(modules, listener, strict).check();
             if (session != null) {
-                session.end(TheoremOutlines.of(modules.root().module(), result));
+                session.end(TheoremOutlines.of(modules.root(), result));
             }
             return result;
         }
     }
 
-    /** Checks only the lemmas about constants, for a tool that goes on to use them like assumptions. */
+    /** Has the kernel check only the lemmas about constants, for a tool that goes on to use them like assumptions. */
     public InductionResult lemmas(Path module, List<Path> library) {
-        try (ProofModules modules = read(module, library, new ProofSession())) {
-            return new ProofRun(modules, leaf -> { }, null).checkLemmas();
+        try (ProofModules modules = read(module, library, settings.kernelOnly(), new ProofSession())) {
+            return new ProofRun(modules, ProofListener.NONE, false).checkLemmas();
         }
     }
 
-    private ProofModules read(Path module, List<Path> library, ProofSession session) {
+    private ProofModules read(Path module, List<Path> library, ProofSettings how, ProofSession session) {
         ProofReader.Read read = ProofReader.read(module, library, FlatModule.overrides(options.replaced()));
-        return new ProofModules(module, library, read, settings, options, session);
+        return new ProofModules(module, library, read, how, options, session);
     }
 }

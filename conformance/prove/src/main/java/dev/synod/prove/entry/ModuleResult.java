@@ -16,24 +16,43 @@ import org.jspecify.annotations.NullMarked;
 /**
  * What a {@link ModuleProver} has found.
  *
- * @param proof         the result of each theorem, and of each check of the whole module that has failed
- * @param entries       how each theorem was tried; none if the record has failed its check
- * @param elsewhere     the failed leaves of the theorems that are cited from other modules
- * @param inductions    those of the automatic theorems
- * @param obligations   the same results as one list of obligations, with the same verdict
- * @param byObligations whether the listener has received these, and not the leaves
+ * @param proof       the result of each theorem, and of each check of the whole module that has failed
+ * @param entries     how each theorem was tried; none if the record has failed its check
+ * @param lemmas      those of the lemmas about constants, if the module has an induction that they may serve
+ * @param elsewhere   the failed leaves of the theorems that are cited from other modules
+ * @param inductions  those of the automatic theorems
+ * @param obligations the same results as one list of obligations, with the same verdict
  */
 @NullMarked
-public record ModuleResult(Path module, CheckedProof proof, List<ProofEntry> entries, List<CheckedLeaf> elsewhere,
-        List<InductionResult> inductions, InductionResult obligations, boolean byObligations, ProofSession session) {
+public record ModuleResult(Path module, CheckedProof proof, List<ProofEntry> entries, List<ProofEntry> lemmas,
+        List<CheckedLeaf> elsewhere, List<InductionResult> inductions, InductionResult obligations,
+        ProofSession session) {
     public ProofVerdict verdict() {
         return proof.verdict();
     }
 
-    /** Returns how much is proved, such as "12 leaves". */
+    /** Returns whether an induction has given a theorem its result. */
+    public boolean isAutomatic(CheckedTheorem theorem) {
+        return entries.stream().anyMatch(entry -> entry.automatic() && entry.result().equals(theorem));
+    }
+
+    /** Returns the theorems that are no part of an induction. */
+    public List<CheckedTheorem> written() {
+        return entries.stream().filter(entry -> !entry.automatic() && !lemmas.contains(entry)).map(ProofEntry::result)
+                .toList();
+    }
+
+    /** Returns how much is proved, such as "30 obligations and 12 leaves". */
     public String extent() {
-        return byObligations ? obligations.proved() + " obligations"
-                : proof.theorems().stream().mapToInt(each -> each.leaves().size()).sum() + " leaves";
+        int leaves = written().stream().mapToInt(theorem -> theorem.leaves().size()).sum();
+        List<String> parts = new ArrayList<>();
+        if (!inductions.isEmpty()) {
+            parts.add(obligations.proved() + " obligations");
+        }
+        if (leaves > 0) {
+            parts.add(leaves + " leaves");
+        }
+        return String.join(" and ", parts);
     }
 
     /** Returns the lines of a report for each thing that is not proved. */

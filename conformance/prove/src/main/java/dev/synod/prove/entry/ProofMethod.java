@@ -54,34 +54,6 @@ public enum ProofMethod {
         return unfolds || citesEnough ? EITHER : AUTOMATIC;
     }
 
-    /**
-     * Returns whether one induction decides all that a module states. That includes the written proofs of its lemmas
-     * about constants, which cannot depend on the induction.
-     */
-    public static boolean isOneInduction(ResolvedSpec spec, String invariant) {
-        List<Step> own = spec.statements().stream().filter(step -> isOwn(spec, step)).toList();
-        List<Step> theorems = own.stream().filter(step -> step.claim() instanceof Step.Assert).toList();
-        boolean defined = spec.definition(invariant).isPresent();
-        if (defined && own.stream().flatMap(GivenLemmas::cited).anyMatch(ProofMethod::isTheoremAboutVariables)) {
-            return false;
-        } else if (theorems.stream().allMatch(theorem -> theorem.proof() == null)) {
-            return true;
-        }
-        for (Step theorem : theorems) {
-            ProofMethod method = of(spec, theorem, invariant);
-            boolean hasLeaves = method == EITHER || method == WRITTEN && theorem.proof() != null;
-            if (hasLeaves && GivenLemmas.statement(theorem).level() != Level.CONSTANT) {
-                return false;
-            }
-        }
-        boolean onlyCitations = theorems.stream().noneMatch(ProofMethod::isSpelledOut);
-        List<Step> claims = onlyCitations && defined ? spec.statements() : theorems;
-        return (onlyCitations || defined) && claims.stream().anyMatch(claim -> claim.claim() instanceof Step.Assert
-                && GivenLemmas.statement(claim).level() == Level.TEMPORAL && !GivenLemmas.isBundled(claim)
-                && (claim.proof() == null || SafetyClaim.of(spec).stream()
-                        .anyMatch(safety -> safety.position().equals(claim.position()))));
-    }
-
     static boolean isOwn(ResolvedSpec spec, Step step) {
         return step.position().module().equals(spec.name());
     }
@@ -99,11 +71,7 @@ public enum ProofMethod {
 
     /** Returns whether citing a fact takes more than one induction. */
     public static boolean needsWrittenProofs(Definition fact) {
-        return isTemporalLogic(fact) || isTheoremAboutVariables(fact);
-    }
-
-    private static boolean isTheoremAboutVariables(Definition fact) {
-        return fact.kind() == Definition.Kind.THEOREM && fact.body().level() != Level.CONSTANT;
+        return isTemporalLogic(fact) || fact.kind() == Definition.Kind.THEOREM && fact.body().level() != Level.CONSTANT;
     }
 
     /** Returns whether a theorem has steps, DEF, OBVIOUS or OMITTED. */

@@ -76,10 +76,11 @@ final class ProofModules implements AutoCloseable {
         }).orElse(null)));
     }
 
-    /** Returns a module that the root extends. If it is an automatic proof, it infers types as it does alone. */
+    /** Returns a module that the root extends. If its inductions stand alone, they infer types as they do there. */
     AutomaticProofs extended(AutomaticProofs home) {
         String name = home.module().spec().name();
-        if (home.equals(root) || !settings.portfolio().sorted() || !name.endsWith("_proof") || !home.isAlone()) {
+        if (home.equals(root) || !settings.portfolio().sorted() || !name.endsWith("_proof")
+                || !home.methods().writtenAboutVariables().isEmpty()) {
             return home;
         }
         return inferring.computeIfAbsent(name, key -> new AutomaticProofs(home.module(), settings,
@@ -98,10 +99,11 @@ final class ProofModules implements AutoCloseable {
 
     /** A short limit that is meant for the obligations of an induction must not fail its lemmas instead. */
     private ModuleProofs proofs(ProofReader.Read module) {
-        boolean forInduction = AutomaticProofs.isAlone(read.resolved(), options.invariant())
-                || AutomaticProofs.isAlone(module.resolved(), options.invariant());
+        boolean onlyLemmas = Stream.of(read, module)
+                .map(each -> new TheoremMethods(each.resolved(), options.invariant()))
+                .anyMatch(methods -> methods.hasInvariant() && methods.writtenAboutVariables().isEmpty());
         Duration longer = Collections.max(List.of(settings.limit(), ProofSettings.DEFAULT.limit()));
-        ProofSettings ofLeaves = forInduction ? settings.within(longer).kernelOnly() : settings;
+        ProofSettings ofLeaves = onlyLemmas ? settings.within(longer) : settings;
         return new ModuleProofs(module.resolved(), module.syntax(), ofLeaves, pool, session);
     }
 

@@ -17,11 +17,13 @@ import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -31,13 +33,14 @@ import org.jspecify.annotations.NullMarked;
 /** Collects the results of a module's leaves as they arrive, and arranges them by steps. */
 @NullMarked
 final class ProofProgress {
-    static final String WAITING = "Not yet proved: waiting for the prover";
-    static final String UNCONFIRMED = "It rests on the sorted encoding, which the kernel has not confirmed";
+    private static final String WAITING = "Not yet proved: waiting for the prover";
+    private static final String UNCONFIRMED = "It rests on the sorted encoding, which the kernel has not confirmed";
     private static final String SEARCHING = "Not yet proved: a brief search has failed, and a longer one follows";
 
     private final ResolvedSpec spec;
     private final List<Walk.Theorem> theorems;
     private final Map<Key, Obligation> results = new LinkedHashMap<>();
+    private final Set<Key> decided = new HashSet<>();
 
     /** A leaf by its number in a theorem. The number -1 is the theorem as a whole, which is judged last. */
     private record Key(Position theorem, int number, Position at) { }
@@ -64,6 +67,15 @@ final class ProofProgress {
     /** Notes the result of a theorem's leaf. */
     synchronized void put(Walk.Theorem theorem, int number, Obligation result) {
         results.put(key(theorem, number), result);
+        decided.add(key(theorem, number));
+    }
+
+    /** Shows a failure of the induction on each theorem that still waits for it. */
+    synchronized void showOnAutomatic(ModuleProofs module, Obligation failure) {
+        theorems.stream().filter(module::isLeftToInduction).map(theorem -> key(theorem, 0))
+                .filter(key -> !decided.contains(key))
+                .forEach(key -> results.put(key,
+                        new Obligation(key.at().place(), failure.status(), failure.lines(), failure.fix())));
     }
 
     /** Returns what is shown of a leaf's result. */
@@ -92,7 +104,8 @@ final class ProofProgress {
             Walk.Theorem theorem = theorems.get(t);
             CheckedTheorem result = proof.theorems().get(t);
             int count = theorem.leaves().size();
-            IntStream.range(0, count).filter(i -> !result.leaves().get(i).story().isEmpty())
+            IntStream.range(0, count)
+                    .filter(i -> !result.leaves().get(i).story().isEmpty() && !module.isLeftToInduction(theorem))
                     .forEach(i -> put(theorem, i, obligation(module, theorem.leaves().get(i), result.leaves().get(i), session)));
             Key whole = key(theorem, -1);
             if (result.leaves().size() > count) {
@@ -110,7 +123,9 @@ final class ProofProgress {
         }
         // The fairness has a finding of its own.
         return others.stream().filter(other -> !other.name().equals(ProofRun.FAIRNESS))
-                .flatMap(other -> other.leaves().stream()).map(leaf -> new Finding(FindingKind.LIMITED_CHECK, Severity.ERROR,
+                .flatMap(other -> other.leaves().stream())
+                .filter(leaf -> leaf.standing() != CheckedLeaf.Standing.PROVED)
+                .map(leaf -> new Finding(FindingKind.LIMITED_CHECK, Severity.ERROR,
                         new Place(leaf.place().module() + ".tla", leaf.place().beginLine(), 0), String.join("\n", leaf.story()), ""))
                 .toList();
     }

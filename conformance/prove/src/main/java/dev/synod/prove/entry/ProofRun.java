@@ -4,7 +4,6 @@ import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.instance.OwnModels;
 import dev.synod.prove.instance.ProofChecks;
 import dev.synod.prove.instance.SafetyClaim;
-import dev.synod.prove.language.CheckedLeaf;
 import dev.synod.prove.language.CheckedLeaf.Standing;
 import dev.synod.prove.language.CheckedProof;
 import dev.synod.prove.language.CheckedTheorem;
@@ -37,14 +36,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One run of the prover: it asks the {@link ProofRecord} for each theorem of the root, checks the module as a whole,
@@ -62,29 +58,31 @@ final class ProofRun {
     private final ResolvedSpec spec;
     private final Module tree;
     private final ProofSession session;
-    private final boolean byObligations;
-    private final Consumer<Judgement> listener;
+    private final ProofListener listener;
+    private final boolean strict;
     private final LeafResults leaves;
     private final ProofRecord record;
     /** The root's theorems in order, then inherited ones, then failed checks. The verdict depends on this alone. */
     private final List<CheckedTheorem> results = new ArrayList<>();
-    /** The same for a report by obligations: one of these has failed if and only if one of the results has. */
+    /** The same as obligations: one of these has failed if and only if one of the results has. */
     private final List<Judgement> obligations = new ArrayList<>();
     /** The statements whose own results are among the obligations, or in the reason of one. */
     private final Set<Position> explained = new HashSet<>();
+    private final List<ProofEntry> lemmas = new ArrayList<>();
     /** The findings that are errors. Each becomes a failed result. */
     private final List<Finding> refusals = new ArrayList<>();
 
-    /** Takes the listeners of {@link ModuleProver#prove}. */
-    ProofRun(ProofModules modules, Consumer<CheckedLeaf> eachLeaf, @Nullable Consumer<Judgement> eachObligation) {
+    /** Takes the arguments of a {@link ModuleProver}. */
+    ProofRun(ProofModules modules, ProofListener listener, boolean strict) {
+        this.listener = listener;
+        this.strict = strict;
         this.modules = modules;
         root = modules.root();
         spec = modules.read.resolved();
         tree = modules.read.syntax().module();
         session = modules.session;
-        byObligations = eachObligation != null && ProofMethod.isOneInduction(spec, modules.options.invariant());
-        listener = byObligations ? Objects.requireNonNull(eachObligation) : obligation -> { };
-        leaves = new LeafResults(modules, byObligations ? leaf -> { } : eachLeaf);
+        root.obligations().observe(listener.obligations());
+        leaves = new LeafResults(modules, listener);
         record = new ProofRecord(modules, leaves);
         session.begin(modules.read.warnings());
         // Fairness matters to all theorems about behaviours but those of the form Spec => []P.
@@ -115,26 +113,31 @@ final class ProofRun {
         return refusals;
     }
 
-    boolean isByObligations() {
-        return byObligations;
-    }
-
     ModuleResult check() {
         if (!refusals.isEmpty()) {
             refusals.forEach(error -> fail("The module", tree.origin(), error.toString()));
             return result(List.of());
         }
-        root.module().theorems().values().stream().filter(root::isClaimed).forEach(root.module()::start);
-        if (byObligations) {
-            reportInduction();
+        if (strict) {
+            if (root.methods().written().isEmpty() && !modules.read.warnings().isEmpty()) {
+                // This refuses the text that only TLAPS accepts.
+                SpecificationReader.read(modules.rootFile, modules.folders);
+            }
+            root.requireInduction();
         }
-        List<ProofEntry> entries = root.claims().stream().flatMap(claim -> record.entry(root, claim).stream()).toList();
+        root.module().theorems().values().forEach(root.module()::start);
+        List<ProofEntry> entries = new ArrayList<>();
+        boolean lemmasDue = root.hasInduction();
+        for (Fact.Source claim : root.claims()) {
+            if (lemmasDue && root.isAutomatic(claim.position())) {
+                reportLemmas();
+                lemmasDue = false;
+            }
+            record.entry(root, claim).ifPresent(entries::add);
+        }
         entries.forEach(entry -> results.add(entry.result()));
         root.followHints();
-        List<String> remaining = leaves.remaining(root.results());
-        if (!remaining.isEmpty()) {
-            results.add(failed("The induction", tree.origin(), String.join("\n    ", remaining)));
-        }
+        leaves.remaining(tree.origin()).ifPresent(results::add);
         reportOthers(entries);
         tree.units(Unit.Nested.class).flatMap(Unit.Nested::theorems).forEach(theorem -> fail(
                 theorem.named().orElse(spec.name() + ":" + theorem.origin().beginLine()), theorem.origin(), INNER));
@@ -150,7 +153,7 @@ final class ProofRun {
     }
 
     InductionResult checkLemmas() {
-        List<ProofEntry> lemmas = reportLemmas();
+        reportLemmas();
         finalCheck().faults(lemmas).forEach(fault -> fail(FINAL_CHECK, tree.origin(), fault));
         return InductionResult.of(spec.name(), obligations);
     }
@@ -159,50 +162,44 @@ final class ProofRun {
         return new RecordCheck(modules.all().stream().map(AutomaticProofs::module).toList(), record.rests);
     }
 
-    /** A proved obligation cannot say that it rests on an open lemma, so the lemmas come first. */
-    private void reportInduction() {
-        if (!modules.read.warnings().isEmpty()) {
-            // This refuses the text that only TLAPS accepts.
-            SpecificationReader.read(modules.rootFile, modules.folders);
-        }
-        reportLemmas();
-        if (obligations.stream().allMatch(Judgement::isProved)) {
-            root.proveOnce(listener);
-        } else {
-            root.abandon();
-        }
-    }
-
-    private List<ProofEntry> reportLemmas() {
-        List<Step> lemmas = Stream.concat(ConstantLemmas.cited(spec).stream(), ConstantLemmas.written(spec).stream())
+    /** The lemmas about constants precede the induction, because its obligations may rest on the cited ones. */
+    private void reportLemmas() {
+        List<Step> cited = ConstantLemmas.cited(spec);
+        List<Step> all = Stream.concat(cited.stream(), ConstantLemmas.written(spec).stream())
                 .distinct().sorted(Comparator.comparingInt(spec.statements()::indexOf)).toList();
-        List<ProofEntry> entries = new ArrayList<>();
-        for (Step lemma : lemmas) {
+        for (Step lemma : all) {
             String title = "the lemma " + (lemma.name() == null ? "at " + lemma.position() : lemma.name().name());
-            Optional<ProofEntry> entry = record.cited(root.module().source(lemma), root).proof()
-                    .filter(found -> !found.unconfirmed());
-            entry.ifPresent(entries::add);
-            report(entry.map(found -> judgement(title, found))
-                    .orElse(Judgement.unknown(title, "It has no proof that the kernel confirms for these definitions")));
+            Optional<ProofEntry> entry = record.cited(root.module().source(lemma), root).proof();
+            entry.ifPresent(lemmas::add);
+            Judgement result = entry.map(found -> judgement(title, found))
+                    .orElse(Judgement.unknown(title, "It has no proof for these definitions"));
+            if (!result.isProved() && cited.contains(lemma)) {
+                root.obligations().keepOnlyFailures();
+            }
+            report(result);
         }
-        return entries;
     }
 
     /** Adds the obligations of the inductions, and one for each theorem whose result these do not give. */
     private void reportOthers(List<ProofEntry> entries) {
         // A theorem that was meant as written keeps its verdict, even if its automatic proof has a counterexample.
         boolean refuted = proof().verdict() == ProofVerdict.REFUTED;
-        root.results().stream().flatMap(result -> result.obligations().stream())
-                .map(one -> one.isRefuted() && !refuted ? Judgement.unknown(one.name(), one.reason()) : one)
-                .forEach(obligations::add);
+        for (Judgement one : root.obligations().all()) {
+            Judgement listed = one.isRefuted() && !refuted ? Judgement.unknown(one.name(), one.reason()) : one;
+            if (root.obligations().isTold(one)) {
+                obligations.add(listed);
+            } else {
+                report(listed);
+            }
+        }
         for (ProofEntry entry : entries) {
-            boolean covered = entry.automatic() ? entry.holds() || !entry.result().isProved()
-                    : explained.contains(entry.position());
-            if (!byObligations || !covered) {
+            boolean shown = obligations.stream()
+                    .anyMatch(isWrong(entry) ? Judgement::isRefuted : one -> !one.isProved());
+            boolean covered = entry.automatic() ? entry.holds() || shown : explained.contains(entry.position());
+            if (!covered) {
                 String name = spec.statements().stream().filter(step -> step.position().equals(entry.position()))
                         .map(ProofModule::name).findFirst().orElseThrow();
-                report(byObligations && !entry.automatic() ? Judgement.unknown(name, "It " + ProofModule.OTHER_FORM)
-                        : judgement(name, entry));
+                report(judgement(name, entry));
             }
         }
     }
@@ -221,9 +218,14 @@ final class ProofRun {
     }
 
     private Judgement judgement(String title, ProofEntry entry) {
-        boolean wrong = entry.result().leaves().stream().anyMatch(leaf -> leaf.standing() == Standing.WRONG);
-        Judgement.Status failure = wrong ? Judgement.Status.REFUTED : Judgement.Status.UNKNOWN;
+        Judgement.Status failure = isWrong(entry) ? Judgement.Status.REFUTED : Judgement.Status.UNKNOWN;
         return Judgement.of(title, entry.holds() ? Judgement.Status.PROVED : failure, String.join("\n", reasons(entry)));
+    }
+
+    /** A wrong step of another module leaves this one unknown. */
+    private boolean isWrong(ProofEntry entry) {
+        return entry.module().equals(spec.name())
+                && entry.result().leaves().stream().anyMatch(leaf -> leaf.standing() == Standing.WRONG);
     }
 
     private void checkConsistency() {
@@ -253,17 +255,13 @@ final class ProofRun {
     }
 
     private void fail(String name, Origin place, String why) {
-        results.add(failed(name, place, why));
+        results.add(new CheckedTheorem(name, List.of(leaves.unchecked(name, place, why)), Set.of()));
         report(Judgement.unknown(name, why));
-    }
-
-    private CheckedTheorem failed(String name, Origin place, String why) {
-        return new CheckedTheorem(name, List.of(leaves.unchecked(name, place, why)), Set.of());
     }
 
     private void report(Judgement obligation) {
         obligations.add(obligation);
-        listener.accept(obligation);
+        listener.asObligations().accept(obligation);
     }
 
     private CheckedProof proof() {
@@ -283,8 +281,8 @@ final class ProofRun {
         InductionResult listed = new InductionResult(spec.name(), obligations, ofInductions(InductionResult::rests),
                 session.unconfirmed(), session.findings(), ofInductions(InductionResult::notes),
                 spec.constants().stream().map(Symbol::name).toList(), ofInductions(InductionResult::provisos));
-        return new ModuleResult(modules.rootFile, proof(), entries, leaves.elsewhere, root.results(),
-                listed.plusRests(List.copyOf(record.rests)), byObligations, session);
+        return new ModuleResult(modules.rootFile, proof(), entries, lemmas, leaves.elsewhere, root.results(),
+                listed.plusRests(List.copyOf(record.rests)), session);
     }
 
     private <T> List<T> ofInductions(Function<InductionResult, List<T>> part) {

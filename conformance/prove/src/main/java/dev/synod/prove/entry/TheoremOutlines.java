@@ -7,6 +7,7 @@ import dev.synod.prove.reports.Outline;
 import dev.synod.prove.reports.Outline.Status;
 import dev.synod.prove.reports.ProofComments;
 import dev.synod.prove.reports.ProofSession;
+import dev.synod.prove.results.InductionResult;
 import dev.synod.spec.Origin;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -28,12 +29,18 @@ final class TheoremOutlines {
     private TheoremOutlines() {
     }
 
-    static List<Outline> of(ModuleProofs module, ModuleResult result) {
+    /** Returns the theorems with their steps, and then the obligations of the inductions by their goals. */
+    static List<Outline> of(AutomaticProofs root, ModuleResult result) {
+        ModuleProofs module = root.module();
+        Stream<Outline> theorems = result.proof().theorems().stream()
+                .filter(theorem -> !result.isAutomatic(theorem) || !theorem.upTo().isEmpty())
+                .map(theorem -> of(module.spec(), module.withObligations(theorem), result.session()));
+        if (result.inductions().isEmpty()) {
+            return theorems.toList();
+        }
         try {
-            return result.byObligations() ? Outlines.of(result.obligations(), result.module())
-                    : result.proof().theorems().stream()
-                            .map(theorem -> of(module.spec(), module.withObligations(theorem), result.session()))
-                            .toList();
+            InductionResult inductions = result.obligations().withObligations(root.obligations().all());
+            return Stream.concat(theorems, Outlines.of(inductions, result.module()).stream()).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,11 +3,11 @@ package dev.synod.prove.language;
 import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.entry.IncrementalProof;
 import dev.synod.prove.entry.ModuleProver;
-import dev.synod.prove.entry.ProofMethod;
+import dev.synod.prove.entry.ProofListener;
+import dev.synod.prove.entry.TheoremMethods;
 import dev.synod.prove.obligations.ConstantLemmas;
 import dev.synod.prove.reports.LiveProof;
 import dev.synod.prove.reports.ProofSession;
-import dev.synod.spec.sany.ProofReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +61,8 @@ public final class ProofChecker {
      * @param library folders with other modules
      */
     public static boolean isFor(Path module, List<Path> library) {
-        return !ProofMethod.isOneInduction(ProofReader.read(module, library).resolved(), ConstantLemmas.INVARIANT);
+        TheoremMethods methods = TheoremMethods.read(module, library, ConstantLemmas.INVARIANT);
+        return methods.hasInvariant() ? !methods.claimsInherited() : !methods.written().isEmpty();
     }
 
     /**
@@ -83,7 +84,7 @@ public final class ProofChecker {
      * @param session receives the outline and the parser's warnings, and keeps failed leaves for the next check; may be null
      */
     public CheckedProof check(Path module, List<Path> library, Consumer<CheckedLeaf> each, ProofSession session) {
-        return new ModuleProver(settings).prove(module, library, session, each, null).proof();
+        return new ModuleProver(settings).lenient().prove(module, library, session, ProofListener.ofLeaves(each)).proof();
     }
 
     /** Returns a checker for a module that is being edited, given a folder for the proofs that it finds and the time for a leaf. */

@@ -55,7 +55,7 @@ class OneRecordTest {
         Path root = write(project);
         Path cache = folder.resolve("cache");
         ModuleResult result = new ModuleProver(ProofSettings.DEFAULT.within(LIMIT).remembering(cache).kernelOnly())
-                .prove(root, List.of(), new ProofSession(), leaf -> { }, obligation -> { });
+                .prove(root, List.of(), new ProofSession(), ProofListener.NONE);
         assertThat(List.of(
                 new Prover().within(LIMIT).remembering(cache).kernelOnly().prove(root, List.of(), one -> { }).verdict(),
                 new ProofChecker().within(LIMIT).remembering(cache).kernelOnly().check(root, List.of(), leaf -> { })
@@ -174,7 +174,7 @@ class OneRecordTest {
         ProofReader.Read read = ProofReader.read(root, List.of());
         try (ProofModules modules = new ProofModules(root, List.of(), read, ProofSettings.DEFAULT,
                 InductionOptions.DEFAULT, new ProofSession())) {
-            List<ProofEntry> entries = new ProofRun(modules, leaf -> { }, null).check().entries();
+            List<ProofEntry> entries = new ProofRun(modules, ProofListener.NONE, false).check().entries();
             List<ModuleProofs> all = modules.all().stream().map(AutomaticProofs::module).toList();
             ProofEntry first = entries.get(0);
             ProofEntry base = first.uses().get(1).proof().orElseThrow();

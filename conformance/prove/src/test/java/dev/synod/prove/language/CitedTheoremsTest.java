@@ -6,6 +6,7 @@ import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.entry.ModuleProver;
 import dev.synod.prove.entry.ModuleResult;
+import dev.synod.prove.entry.ProofListener;
 import dev.synod.prove.reports.ProofSession;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +67,7 @@ class CitedTheoremsTest {
 
     private ModuleResult prove(String units) throws IOException {
         return new ModuleProver(ProofSettings.DEFAULT.within(Duration.ofMillis(500)).remembering(folder.resolve("proofs")))
-                .prove(module("M", units), List.of(), new ProofSession(), leaf -> { }, obligation -> { });
+                .prove(module("M", units), List.of(), new ProofSession(), ProofListener.NONE);
     }
 
     private static String report(ModuleResult result) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LiveProofTest {
     private static final String BASE = "---- MODULE Base ----\nEXTENDS Naturals\nMost == 3\n====\n";
@@ -72,6 +73,33 @@ class LiveProofTest {
 
         assertThat(seen.get(seen.size() - 1)).extracting(StepStatus::status)
                 .containsExactly(Status.PROVED, Status.PROVED, Status.WRONG);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "LEMMA Same == x = x OBVIOUS"})
+    @Tag("sweep")
+    void aFailedInductionHasAQuickFixAndIsShownAgainAtOnce(String lemma) throws Exception {
+        String text = """
+                ---- MODULE P ----
+                VARIABLES x, y
+                Spec == x = FALSE /\\ y = FALSE /\\ [][x' = y /\\ y' = y]_<<x, y>>
+                Invariant == x \\in BOOLEAN /\\ y \\in BOOLEAN /\\ ~x
+                THEOREM Spec => [](~x)
+                %s
+                ====
+                """.formatted(lemma);
+        List<StepStatus> seen = new CopyOnWriteArrayList<>();
+        Path module = Files.writeString(project.resolve("P.tla"), text);
+        live.check(module, ProofReader.read(module, List.of()), 1, steps -> seen.add(steps.get().get(0)));
+
+        assertThat(seen.get(0).status()).isEqualTo(Status.PENDING);
+        assertThat(seen.get(seen.size() - 1).obligations()).singleElement()
+                .matches(failure -> failure.status() == Status.WRONG && failure.fix().isPresent());
+
+        seen.clear();
+        Files.writeString(module, text.replace("THEOREM", "\\* A comment.\nTHEOREM"));
+        live.check(module, ProofReader.read(module, List.of()), 1, steps -> seen.add(steps.get().get(0)));
+        assertThat(seen).extracting(StepStatus::status).containsOnly(Status.WRONG);
     }
 
     @Test

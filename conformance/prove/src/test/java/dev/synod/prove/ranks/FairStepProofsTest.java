@@ -6,6 +6,7 @@ import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.entry.ModuleProver;
 import dev.synod.prove.entry.ModuleResult;
+import dev.synod.prove.entry.ProofListener;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.spec.finding.Finding;
@@ -63,7 +64,7 @@ class FairStepProofsTest {
 
     private ModuleResult prove(String units) throws IOException {
         return new ModuleProver(ProofSettings.DEFAULT.remembering(folder.resolve("proofs")))
-                .prove(module(units), List.of(), new ProofSession(), leaf -> { }, obligation -> { });
+                .prove(module(units), List.of(), new ProofSession(), ProofListener.NONE);
     }
 
     @ParameterizedTest

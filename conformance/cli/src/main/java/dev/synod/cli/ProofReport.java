@@ -1,0 +1,189 @@
+package dev.synod.cli;
+
+import dev.synod.prove.ProofVerdict;
+import dev.synod.prove.entry.ModuleResult;
+import dev.synod.prove.language.CheckedLeaf;
+import dev.synod.prove.language.CheckedTheorem;
+import dev.synod.prove.language.Tlapm;
+import dev.synod.prove.reports.ProofSession;
+import dev.synod.prove.reports.Unconfirmed;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.Severity;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Prints the result of a module, after its failures have been printed as they were found.
+ *
+ * @param bounds the constant sets that have a fixed number of elements
+ */
+@NullMarked
+record ProofReport(ModuleResult result, Map<String, Integer> bounds, PrintWriter out) {
+    private static final Duration LONGEST = Duration.ofMinutes(30);
+    private static final String ROW = "  %-32s %-10s %s";
+
+    /** Returns a listener that prints the leaves which fail, and how far a long check has come. */
+    static Consumer<CheckedLeaf> printer(PrintWriter out) {
+        return new Progress(out).andThen(leaf -> tell(leaf, out));
+    }
+
+    void print() {
+        ProofSession session = result.session();
+        InductionResult all = result.obligations();
+        List<String> remarks = all.findings().stream().filter(finding -> finding.severity() != Severity.WARNING)
+                .map(Finding::toString).toList();
+        session.warnings().stream().filter(text -> !remarks.contains(text)).forEach(text -> line("warning: " + text));
+        if (session.reused() > 0) {
+            line("Failed leaves that are unchanged, and were not tried again: " + session.reused());
+        }
+        List<CheckedTheorem> listed = result.proof().theorems().stream().filter(this::needsLine).toList();
+        listed.forEach(theorem -> line(theorem.name() + " " + outcome(theorem)));
+        if (all.isUnconfirmed()) {
+            line(Unconfirmed.WARNING);
+        }
+        if (!result.inductions().isEmpty()) {
+            printInductions(listed.stream().anyMatch(CheckedTheorem::isProved));
+        } else if (!all.rests().isEmpty()) {
+            line("Apart from the solver, this relies on " + String.join(", ", all.rests()));
+        }
+        Stream.concat(remarks.stream(), all.notes().stream()).forEach(this::line);
+        out.flush();
+    }
+
+    /** An unnamed theorem is called by its module and line. If it is automatic, its obligations may say enough. */
+    private boolean needsLine(CheckedTheorem theorem) {
+        boolean provedAmongFailures = theorem.isProved() && result.verdict() != ProofVerdict.PROVED;
+        boolean unnamed = theorem.name().contains(":");
+        return !result.isAutomatic(theorem) || !unnamed || provedAmongFailures || !result.written().isEmpty();
+    }
+
+    private String outcome(CheckedTheorem theorem) {
+        if (!theorem.isProved()) {
+            long proved = theorem.leaves().stream().filter(leaf -> status(leaf).equals("proved")).count();
+            String extent = ": " + proved + " of " + theorem.leaves().size() + " leaves are";
+            return "is not proved" + (result.isAutomatic(theorem) ? "" : extent);
+        }
+        String unproved = String.join(", ", theorem.upTo());
+        if (result.session().isUnconfirmed(theorem.name())) {
+            return "is unconfirmed" + (unproved.isEmpty() ? "" : ", and uses " + unproved + ", which is not proved");
+        }
+        return "is proved" + (unproved.isEmpty() ? "" : " up to " + unproved + ", which is not");
+    }
+
+    private String status(CheckedLeaf leaf) {
+        return ProofJson.status(leaf, result.session());
+    }
+
+    private void printInductions(boolean namesProvedTheorems) {
+        InductionResult all = result.obligations();
+        List<String> conditions = Stream.concat(sizes().stream(), all.provisos().stream()).toList();
+        if (namesProvedTheorems && !conditions.isEmpty()) {
+            line("The automatic theorems, and all that use them, are proved only provided that "
+                    + String.join(" and ", conditions));
+        }
+        if (all.isProved()) {
+            all.obligations().stream().filter(Judgement::property)
+                    .collect(Collectors.groupingBy(this::heading, LinkedHashMap::new,
+                            Collectors.mapping(Judgement::goal, Collectors.joining(", "))))
+                    .forEach((heading, goals) -> line(heading + scope() + ": " + goals));
+        }
+        line(all.proved() + " of " + all.obligations().size()
+                + (all.isUnconfirmed() ? " obligations accepted" : " obligations proved")
+                + (all.rests().isEmpty() ? "" : ". The proof relies on " + String.join("; ", all.rests())));
+        if (all.obligations().stream().anyMatch(one -> one.isRefuted() && !one.isTheorem() && !one.goal().isEmpty())) {
+            line("A counterexample to induction is not a run of the algorithm: its first state only has to satisfy the "
+                    + "invariant");
+        }
+    }
+
+    private String heading(Judgement property) {
+        if (result.obligations().isUnconfirmed()) {
+            return "Unconfirmed";
+        }
+        return property.isTheorem() ? "Proved" : "Always true";
+    }
+
+    /** Says for which values of the constants a proof holds; empty if the module declares none. */
+    private String scope() {
+        List<String> arbitrary = result.obligations().constants().stream()
+                .filter(constant -> !bounds.containsKey(constant)).toList();
+        List<String> provisos = result.obligations().provisos();
+        return (arbitrary.isEmpty() ? ""
+                : ", for all values of " + String.join(", ", arbitrary) + " that satisfy the assumptions")
+                + (bounds.isEmpty() ? "" : ", where " + String.join(", ", sizes()))
+                + (provisos.isEmpty() ? "" : ", provided that " + String.join(" and ", provisos));
+    }
+
+    private List<String> sizes() {
+        return bounds.entrySet().stream().map(bound -> bound.getKey() + " has " + bound.getValue() + " elements")
+                .toList();
+    }
+
+    /** Prints the verdicts of the TLA+ proof system beside those of the leaves, and returns whether it proved all. */
+    boolean compare(String tlapm, List<Path> library) throws IOException {
+        Optional<Tlapm> said;
+        try {
+            said = Tlapm.ask(tlapm, result.module(), library, LONGEST);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+        if (said.isEmpty()) {
+            line(tlapm + " is not installed, so its verdicts are not reported");
+            return false;
+        }
+        out.println(ROW.formatted("leaf", "here", "tlapm"));
+        result.proof().theorems().stream().flatMap(theorem -> theorem.leaves().stream()).forEach(leaf -> out.println(
+                ROW.formatted(leaf.place() + " " + leaf.step(), status(leaf), said.get().of(leaf).orElse("nothing"))));
+        said.get().failure().ifPresent(why -> line(tlapm + " did not prove the module: " + why));
+        return said.get().failure().isEmpty();
+    }
+
+    private void line(String text) {
+        out.println("  " + text);
+    }
+
+    private static void tell(CheckedLeaf leaf, PrintWriter out) {
+        if (leaf.standing() != CheckedLeaf.Standing.PROVED) {
+            String step = leaf.step().isEmpty() ? "" : " " + leaf.step();
+            out.println("  " + leaf.place() + step + " of " + leaf.theorem() + ": " + leaf.story().get(0));
+            leaf.story().stream().skip(1).forEach(line -> out.println("    " + line));
+            out.flush();
+        }
+    }
+
+    /** Reports how far a long check has come. */
+    private static final class Progress implements Consumer<CheckedLeaf> {
+        private static final long INTERVAL = Duration.ofSeconds(10).toNanos();
+
+        private final PrintWriter out;
+        private long reported = System.nanoTime();
+        private int leaves;
+
+        Progress(PrintWriter out) {
+            this.out = out;
+        }
+
+        @Override
+        public void accept(CheckedLeaf leaf) {
+            leaves++;
+            if (System.nanoTime() - reported > INTERVAL) {
+                reported = System.nanoTime();
+                out.println("  " + leaves + " leaves checked, up to line " + leaf.place().beginLine());
+                out.flush();
+            }
+        }
+    }
+}
