@@ -65,19 +65,19 @@ record ProofReport(ModuleResult result, Map<String, Integer> bounds, PrintWriter
     /** An unnamed theorem is called by its module and line. If it is automatic, its obligations may say enough. */
     private boolean needsLine(CheckedTheorem theorem) {
         boolean provedAmongFailures = theorem.isProved() && result.verdict() != ProofVerdict.PROVED;
-        boolean unnamed = theorem.name().contains(":");
-        return !result.isAutomatic(theorem) || !unnamed || provedAmongFailures || !result.written().isEmpty();
+        boolean plain = result.isAutomatic(theorem) && theorem.name().contains(":") && theorem.upTo().isEmpty();
+        return !plain || provedAmongFailures || !result.written().isEmpty();
     }
 
     private String outcome(CheckedTheorem theorem) {
+        String unproved = String.join(", ", theorem.upTo());
+        String uses = unproved.isEmpty() ? "" : ", and uses " + unproved + ", which is not proved";
         if (!theorem.isProved()) {
             long proved = theorem.leaves().stream().filter(leaf -> status(leaf).equals("proved")).count();
             String extent = ": " + proved + " of " + theorem.leaves().size() + " leaves are";
-            return "is not proved" + (result.isAutomatic(theorem) ? "" : extent);
-        }
-        String unproved = String.join(", ", theorem.upTo());
-        if (result.session().isUnconfirmed(theorem.name())) {
-            return "is unconfirmed" + (unproved.isEmpty() ? "" : ", and uses " + unproved + ", which is not proved");
+            return "is not proved" + (result.isAutomatic(theorem) ? uses : extent);
+        } else if (result.session().isUnconfirmed(theorem.name())) {
+            return "is unconfirmed" + uses;
         }
         return "is proved" + (unproved.isEmpty() ? "" : " up to " + unproved + ", which is not");
     }

@@ -317,6 +317,9 @@ final class ProveCommand implements Callable<Integer> {
 
     private ProofVerdict refute(Prover prover, Path module, PrintWriter out) throws IOException {
         InductionResult result = Obligations.refute(prover, module, library);
+        if (result.isRefuted() && lacksInduction(module)) {
+            notices().println("  warning: the search ignores written proofs and cited theorems, with which the module may still be proved");
+        }
         for (Judgement each : result.obligations()) {
             tell(each, new ArrayList<>(), out);
             exclude(each, new ExclusionSearch(module, library, invariant, without, timeLimit()), out);

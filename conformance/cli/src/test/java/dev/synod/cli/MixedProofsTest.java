@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MixedProofsTest {
@@ -93,6 +94,33 @@ class MixedProofsTest {
 
         counter(folder, written + "THEOREM Spec => [](x < 3)");
         assertThat(CommandRun.of("prove", module, "--specs", folder.toString(), "--refute").ending(1)).contains("x < 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            LEMMA 1 < 2 OBVIOUS USE 1 = 2;                                        1; 1 = 2
+            LEMMA x = x OBVIOUS THEOREM Spec => []Invariant USE 1 = 2;            1; 1 = 2
+            LEMMA Less == 1 < 2 OBVIOUS LEMMA Invariant => Invariant' BY Less;    3; Less is proved
+            LEMMA Open == 1 < 2 OMITTED THEOREM Spec => [](x < 3) BY Open;        1; uses Open, which is not proved
+            """)
+    @Tag("sweep")
+    void eachFailureBesideAnInvariantIsNamed(String units, int status, String text, @TempDir Path folder)
+            throws IOException {
+        assertThat(CommandRun.of("prove", counter(folder, units).toString(), "--specs", folder.toString())
+                .ending(status)).contains(text);
+    }
+
+    @Test
+    @Tag("sweep")
+    void aModuleOfLemmasClaimsNoInheritedTheorem(@TempDir Path folder) throws IOException {
+        counter(folder, "THEOREM Spec => [](x < 3)");
+        Path lemmas = Files.writeString(folder.resolve("Less_proof.tla"),
+                "---- MODULE Less_proof ----\nEXTENDS Up_proof\nLEMMA 1 < 2 OBVIOUS\n====\n");
+
+        assertThat(CommandRun.of("prove", lemmas.toString(), "--specs", folder.toString()).ending(0))
+                .doesNotContain("obligations");
+        assertThat(CommandRun.of("prove", folder.toString(), "--specs", folder.toString(), "--refute").ending(1))
+                .containsSubsequence("Less_proof", "skipped", "Up_proof");
     }
 
     @Test

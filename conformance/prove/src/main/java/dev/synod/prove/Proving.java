@@ -196,7 +196,8 @@ final class Proving implements AutoCloseable {
         }
         surveying = whole && refuting && !once && !glancing;
         boolean done = settle(judged, briefly, surveying ? BRIEFLY : search, once, whole, each);
-        String vacuous = isProved(sound) ? "The assumptions and the invariant contradict each other, so"
+        String given = induction.proof().cited().isEmpty() ? "The assumptions" : "The assumptions, the cited lemmas";
+        String vacuous = isProved(sound) ? given + " and the invariant contradict each other, so"
                 + " anything would follow from them" : never.stream().allMatch(Proving::isProved)
                         ? "No state satisfies the initial predicate, so every invariant would hold vacuously" : "";
         if (!vacuous.isEmpty()) {

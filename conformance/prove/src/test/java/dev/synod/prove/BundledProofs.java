@@ -1,6 +1,6 @@
 package dev.synod.prove;
 
-import dev.synod.prove.language.ProofChecker;
+import dev.synod.prove.entry.TheoremMethods;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,9 +27,9 @@ public final class BundledProofs {
         return List.copyOf(AUTOMATIC);
     }
 
-    /** Returns whether one induction decides a module. */
+    /** Returns whether a module leaves all that it says about its variables to the induction. */
     public static boolean isAutomatic(Path module, List<Path> library) {
-        return !ProofChecker.isFor(module, library);
+        return TheoremMethods.read(module, library, "Invariant").claimsInherited();
     }
 
     private static synchronized void find() throws IOException {

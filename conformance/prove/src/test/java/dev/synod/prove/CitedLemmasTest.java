@@ -2,6 +2,7 @@ package dev.synod.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.prove.language.ProofChecker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -182,6 +183,7 @@ class CitedLemmasTest {
     void anInvarianceProofOfOneLeafIsStillAWrittenProof() throws IOException {
         Path module = module("Steps_proof", "EXTENDS Steps, TLAPS\n" + LEMMA + THEOREM + "BY Grows, PTL");
 
-        assertThat(BundledProofs.isAutomatic(module, List.of())).isFalse();
+        assertThat(ProofChecker.isFor(module, List.of())).isTrue();
+        assertThat(ProofChecker.isFor(module("Steps_proof", "EXTENDS Steps\n" + LEMMA + THEOREM), List.of())).isFalse();
     }
 }

@@ -93,12 +93,10 @@ final class AutomaticProofs {
         invariant = options.invariant();
         methods = new TheoremMethods(spec, invariant);
         claimsInherited = methods.claimsInherited();
-        boolean inducts = claimsInherited || methods.hasAutomatic();
         spec.statements().forEach(step -> statements.put(step.position(), step));
         statements.forEach((position, step) -> {
-            // A formula after USE is a claim only for a written proof. The induction reports that it ignores it.
-            boolean unused = step.claim() instanceof Step.Use && inducts && !methods.precedesWritten(step);
-            if (isHint(step) || unused) {
+            // No lemma needs the formula of such a USE, and the induction reports that it ignores it.
+            if (isHint(step) || step.claim() instanceof Step.Use && isMain() && !methods.precedesWritten(step)) {
                 module.theorems().remove(position);
             } else if (ProofMethod.isOwn(spec, step) && methods.of(step) == ProofMethod.AUTOMATIC) {
                 module.leaveToInduction(position);
@@ -135,7 +133,8 @@ final class AutomaticProofs {
         return methods.hasAutomatic() || claimsInherited && spec.statements().stream().anyMatch(this::isAutomatic);
     }
 
-    boolean promisesCounterexample() {
+    /** Returns whether all that the module claims about its variables is left to the induction. */
+    boolean isMain() {
         return claimsInherited && hasInduction();
     }
 
@@ -150,8 +149,9 @@ final class AutomaticProofs {
      * @throws UnusableInputException if the module has no written proof, and states no induction either
      */
     void requireInduction() {
-        strict = methods.writtenAboutVariables().isEmpty();
-        if (methods.written().isEmpty() && !hasInduction()) {
+        boolean unwritten = methods.written().isEmpty();
+        strict = unwritten || hasInduction() && methods.writtenAboutVariables().isEmpty();
+        if (unwritten && !hasInduction()) {
             run(0);
         }
     }

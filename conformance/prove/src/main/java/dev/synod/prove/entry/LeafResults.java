@@ -69,12 +69,12 @@ final class LeafResults {
                 leaf = with(leaf, refuted ? Standing.WRONG : leaf.standing(), story);
             }
             // Where only an induction speaks of the variables, "refuted" promises a counterexample to it.
-            if (leaf.standing() == Standing.WRONG && modules.root().promisesCounterexample()) {
+            if (leaf.standing() == Standing.WRONG && modules.root().isMain()) {
                 leaf = with(leaf, Standing.OPEN, leaf.story());
             }
-            if (module.equals(root) && isOnlyStated(leaf) && lacksMethod(theorem)) {
-                leaf = with(leaf, leaf.standing(),
-                        Stream.concat(leaf.story().stream(), Stream.of("It " + ProofModule.OTHER_FORM)).toList());
+            if (module.equals(root) && isOnlyStated(leaf)) {
+                Stream<String> advice = whyNotAutomatic(theorem.source().position()).stream();
+                leaf = with(leaf, leaf.standing(), Stream.concat(leaf.story().stream(), advice).toList());
             }
             leaves.add(leaf);
             report(module, leaf);
@@ -87,10 +87,18 @@ final class LeafResults {
         return leaf.standing() == Standing.OMITTED && leaf.step().isEmpty();
     }
 
-    /** Returns whether a theorem has no proof, in a module whose induction it may have been meant for. */
-    private boolean lacksMethod(Walk.Theorem theorem) {
-        return modules.root().hasInduction() && root.spec().statements().stream()
-                .anyMatch(step -> step.position().equals(theorem.source().position()) && step.proof() == null);
+    /** Returns what keeps the induction from a theorem without a proof, if it may have been meant for one. */
+    private Optional<String> whyNotAutomatic(Position theorem) {
+        ResolvedSpec spec = root.spec();
+        String invariant = modules.options.invariant();
+        if (spec.statements().stream().noneMatch(step -> step.position().equals(theorem) && step.proof() == null)) {
+            return Optional.empty();
+        } else if (modules.root().hasInduction()) {
+            return Optional.of("It " + ProofModule.OTHER_FORM);
+        }
+        boolean isInvariance = SafetyClaim.of(spec).stream().anyMatch(claim -> claim.position().equals(theorem));
+        return isInvariance && !invariant.isEmpty()
+                ? Optional.of("For an automatic proof, define " + invariant) : Optional.empty();
     }
 
     List<CheckedLeaf> automatic(ModuleProofs module, Fact.Source statement, AutomaticProofs.Outcome outcome) {

@@ -75,7 +75,7 @@ public enum ProofMethod {
     }
 
     /** Returns whether a theorem has steps, DEF, OBVIOUS or OMITTED. */
-    private static boolean isSpelledOut(Step theorem) {
+    static boolean isSpelledOut(Step theorem) {
         if (theorem.proof() instanceof Step.By by) {
             return unfolds(theorem) || by.evidence().facts().isEmpty() && by.evidence().modules().isEmpty();
         }

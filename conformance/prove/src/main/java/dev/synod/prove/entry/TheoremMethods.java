@@ -1,5 +1,6 @@
 package dev.synod.prove.entry;
 
+import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.obligations.GivenLemmas;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Level;
@@ -63,10 +64,11 @@ public record TheoremMethods(ResolvedSpec spec, String invariant) {
      * not if the invariant may be meant for a written proof, or if the module takes such theorems for granted.
      */
     public boolean claimsInherited() {
-        boolean ownInvariant = spec.definition(invariant)
-                .filter(found -> found.position().module().equals(spec.name())).isPresent();
         boolean builds = !writtenAboutVariables().isEmpty() || citedTheorems(own()).anyMatch(Level.STATE::atMost);
-        return hasInvariant() && !builds && (ownInvariant || written().isEmpty() || hasAutomatic());
+        // Without a theorem of its own for the induction, a module with a proof in steps is one of lemmas.
+        boolean ofLemmas = !written().isEmpty() && !hasAutomatic()
+                && (written().stream().anyMatch(ProofMethod::isSpelledOut) || SafetyClaim.of(spec).isEmpty());
+        return hasInvariant() && !builds && !ofLemmas;
     }
 
     /**
