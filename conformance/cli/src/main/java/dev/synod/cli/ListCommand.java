@@ -68,6 +68,10 @@ final class ListCommand implements Callable<Integer> {
         if (json) {
             out.println(new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT)
                     .writeValueAsString(algorithms));
+        } else if (algorithms.isEmpty()) {
+            out.println("No algorithm has a manifest in " + specs.folder()
+                    + ". To list the bundled ones, run this command outside the project");
+            out.flush();
         } else {
             printByFamily(algorithms, out);
             out.println("quick and deep: models; wrong: models that are expected to fail");

@@ -49,6 +49,11 @@ class AlgorithmNamesTest {
     }
 
     @Test
+    void anEmptyListSaysWhereTheBundledAlgorithmsAre(@TempDir Path empty) {
+        assertThat(CommandRun.of("list", "--specs", empty.toString()).ending(0)).contains("No algorithm", "bundled");
+    }
+
+    @Test
     void theListBeginsWithPaxosAndSaysWhatEachAlgorithmDoes() {
         List<String> lines = CommandRun.of("list").ending(0).lines().toList();
         assertThat(lines.get(1)).isEqualTo("[paxos]");
