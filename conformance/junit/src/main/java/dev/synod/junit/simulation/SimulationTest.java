@@ -448,7 +448,8 @@ public final class SimulationTest<M> implements AutoCloseable {
         } catch (IOException e) {
             kept = "not written: " + Words.why(e);
         }
-        String details = finding.details().replace("replay " + TRACE, "replay " + Words.shell(Words.path(file)));
+        String details = finding.details().replace("replay " + TRACE, "replay " + Words.shell(Words.path(file)))
+                .replace(TRACE + ":", Words.path(file) + ":");
         // A finding has no component for the rule.
         String rule = finding.reason().equals(Finding.UNDECIDED) ? "" : validate(finding.trace()).rule();
         return FailureFrames.failure((rule.isEmpty() ? "" : rule + "\n") + finding.reason() + "\n" + details + noteOnDeafNodes(finding)

@@ -90,7 +90,8 @@ class SimulationTestTest {
         assertThat(shrunk.schedule().toString()).matches("seed=\\d+ end=\\d+ request\\S+ crash\\(server\\)\\S+ request\\S+");
         assertThat(Schedule.parse(shrunk.schedule().toString())).isEqualTo(shrunk.schedule());
         assertThatThrownBy(() -> test.check(1, 20)).isInstanceOf(AssertionFailedError.class)
-                .hasMessageContainingAll("from seed 1", "check(\"" + shrunk.schedule() + "\")");
+                .hasMessageContainingAll("from seed 1", "check(\"" + shrunk.schedule() + "\")")
+                .message().containsPattern("simulation-\\w+\\.ndjson:\\d+: the trace leaves");
     }
 
     @Test
