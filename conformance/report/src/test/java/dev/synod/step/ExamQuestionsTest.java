@@ -86,6 +86,26 @@ class ExamQuestionsTest {
     }
 
     @Test
+    void boundsThatBreakAnAssumptionGiveNoAnswer(@TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("Few.tla"), """
+                ---- MODULE Few ----
+                EXTENDS Integers
+                CONSTANT N
+                ASSUME N > 1
+                VARIABLE x
+                Init == x = 0
+                Next == x < N /\\ x' = x + 1
+                ====
+                """);
+        Path model = Files.writeString(folder.resolve("Few.cfg"), "INIT Init NEXT Next CONSTANT N = 3");
+
+        assertThat(new User(Targets.of(model.toString())).find("x = 5", 100, "bounds", "N <- 1"))
+                .startsWith("Unknown").contains("the assumption at Few.tla:4");
+        assertThat(new User(Targets.of(model.toString())).find("x = 5", 100, "bounds", "N <- 2"))
+                .startsWith("Not reachable").doesNotContain("assumption");
+    }
+
+    @Test
     void theReplacementsOfAConfigurationAreBounds(@TempDir Path folder) throws Exception {
         Files.writeString(folder.resolve("Cut.tla"), """
                 ---- MODULE Cut ----

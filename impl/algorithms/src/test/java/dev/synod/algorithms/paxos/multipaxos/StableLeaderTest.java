@@ -102,8 +102,9 @@ class StableLeaderTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void itAlsoGoesOnWhileTheyFlapAndEachLinkHasItsOwnDelay(int size) {
+        Chance patterns = new Chance(size);
         pausesLessThan(30_000, size, cluster -> {
-            LeaderFigures.flap(cluster, new Chance(cluster.now()));
+            LeaderFigures.flap(cluster, patterns);
             return cluster.untilTheMajorityApplies(30_000);
         });
     }
