@@ -49,6 +49,7 @@ final class Modules {
         this.root = root;
         this.builtIn = builtIn;
         all.forEach(module -> add(module, Set.of()));
+        mergeRepeatedVariables();
         overrides.replaced().forEach(this::replace);
         overrides.assigned().forEach(this::assign);
     }
@@ -79,6 +80,17 @@ final class Modules {
         Arrays.stream(module.getOpDefs()).forEach(definition -> homes.putIfAbsent(definition, module));
         Arrays.stream(module.getThmOrAssDefs()).forEach(definition -> homes.putIfAbsent(definition, module));
         Arrays.stream(module.getInnerModules()).forEach(inner -> add(inner, visible));
+    }
+
+    /** The parser only warns of a variable that two extended modules declare, and TLC takes both for the same. */
+    private void mergeRepeatedVariables() {
+        Map<String, Declared> ofRoot = new HashMap<>();
+        variables().forEach(variable -> ofRoot.put(variable.name(), variable));
+        for (ModuleNode extended : root.getExtendedModuleSet()) {
+            for (OpDeclNode node : extended.getVariableDecls()) {
+                declared.computeIfAbsent(node, key -> ofRoot.get(key.getName().toString()));
+            }
+        }
     }
 
     private SymbolNode find(Overrides.Name name) {

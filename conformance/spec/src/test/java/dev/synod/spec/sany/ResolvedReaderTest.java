@@ -64,6 +64,20 @@ class ResolvedReaderTest {
     }
 
     @Test
+    void aVariableThatTwoExtendedModulesDeclareIsOneAsInTlc() throws IOException {
+        Files.writeString(folder.resolve("A.tla"), "---- MODULE A ----\nVARIABLE x\nOfA == x\n====\n");
+        Files.writeString(folder.resolve("B.tla"), "---- MODULE B ----\nVARIABLE x\nOfB == x\n====\n");
+        Files.writeString(folder.resolve("C.tla"), "---- MODULE C ----\nEXTENDS B\n====\n");
+        Path root = Files.writeString(folder.resolve("Root.tla"), "---- MODULE Root ----\nEXTENDS A, C\n====\n");
+
+        ResolvedSpec spec = ResolvedReader.read(root, List.of(), Overrides.NONE, false);
+
+        assertThat(spec.variables()).hasSize(1);
+        assertThat(((Expr.Call) body(spec, "OfA")).symbol()).isSameAs(spec.variables().get(0));
+        assertThat(((Expr.Call) body(spec, "OfB")).symbol()).isSameAs(spec.variables().get(0));
+    }
+
+    @Test
     void eachInstanceHasItsOwnDefinitions() throws IOException {
         ResolvedSpec spec = read("""
                 VARIABLE x
