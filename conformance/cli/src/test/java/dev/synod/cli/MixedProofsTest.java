@@ -110,6 +110,22 @@ class MixedProofsTest {
                 .ending(status)).contains(text);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            LEMMA Invariant => (x \\in Int)' BY Invariant;                 0; Always true
+            LEMMA Invariant => (x < 3)' BY Invariant;                     3; about a conjunct of the invariant
+            THEOREM Invariant /\\ [x' = x + 1]_x => (x \\in Int)';          0; 5 of 5 obligations proved
+            ---- MODULE In ---- THEOREM Inner == 1 = 2 ====;              3; inner module
+            """)
+    @Tag("sweep")
+    void aStatementBesideAnInductionHasOneResult(String unit, int status, String text, @TempDir Path folder)
+            throws IOException {
+        Path module = counter(folder, "THEOREM Spec => []Invariant\n" + unit);
+
+        assertThat(CommandRun.of("prove", module.toString(), "--specs", folder.toString()).ending(status))
+                .containsOnlyOnce(text);
+    }
+
     @Test
     @Tag("sweep")
     void aModuleOfLemmasClaimsNoInheritedTheorem(@TempDir Path folder) throws IOException {

@@ -121,7 +121,7 @@ final class Suggesting {
             ProofModule proof = ProofModule.of(specification, invariant);
             // An invariant of one conjunct has the name of the whole, which the suggested definition must not use.
             given = proof.without(without).conjuncts().stream().map(conjunct -> ProofModule.name(conjunct.formula())).toList();
-            others = Stream.of(proof.others(), proof.lemmas(), ProofModule.temporal(specification)).flatMap(List::stream).toList();
+            others = Stream.of(proof.others(), proof.lemmas(), ProofModule.unread(specification)).flatMap(List::stream).toList();
         } else {
             others = ProofModule.besidesInvariance(specification);
         }

@@ -633,9 +633,7 @@ public final class Induction {
             }
             for (ProofModule.Theorem other : proof.others()) {
                 all.add(obligation(other.name(), "", "", other.origin(), () -> {
-                    throw new UntranslatableException(other.statement() != null
-                            ? ProofModule.OTHER_FORM
-                            : "is a theorem of an inner module, which is not checked", other.origin());
+                    throw new UntranslatableException(ProofModule.OTHER_FORM, other.origin());
                 }));
             }
             return all;

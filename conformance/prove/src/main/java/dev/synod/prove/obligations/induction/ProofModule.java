@@ -51,7 +51,7 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
     /** Why one of the {@link #others} is not proved. */
     public static final String OTHER_FORM = "is not a theorem of the form Spec => []P. Write Spec => []P for a state predicate P, and "
             + "Spec => [][A]_vars for an action A. A lemma about constants needs a proof, such as OBVIOUS or BY ... DEF ..., and a "
-            + "hint is a LEMMA with BY";
+            + "hint is a LEMMA with BY about a conjunct of the invariant";
 
     /**
      * A predicate with a name.
@@ -65,7 +65,7 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
      * A theorem.
      *
      * @param name      its name, or where it stands if it has none
-     * @param statement what it says; null for a theorem of an inner module, which is not read
+     * @param statement what it says; null if it is {@linkplain ProofModule#unread not read}
      * @param facts     the names of the facts behind BY
      * @param own       whether it stands in the proof module, and not in one that this extends
      */
@@ -87,7 +87,10 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
         Formula behaviour = null;
         List<Theorem> theorems = theorems(specification);
         List<Theorem> others = new ArrayList<>();
-        Set<String> names = conjuncts(invariant).map(f -> f == invariant ? name : name(f)).collect(Collectors.toSet());
+        // The goal for each way to write a conjunct. One that stands alone has the name of the invariant.
+        Map<String, String> goals = new HashMap<>();
+        conjuncts(invariant).forEach(f -> goals.put(name(f), f == invariant ? name : name(f)));
+        List.copyOf(goals.values()).forEach(goal -> goals.put(goal, goal));
         for (Theorem theorem : theorems) {
             Formula.Apply claim = theorem.statement() instanceof Formula.Apply a && a.operator() == Builtin.IMPLIES ? a : null;
             Formula implied = claim == null ? null : claim.arguments().get(1);
@@ -103,8 +106,8 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
                     hints.computeIfAbsent(name(property), n -> new ArrayList<>()).add(theorem.facts());
                 }
             } else if (claim != null && isApplied(implied, Builtin.PRIME)
-                    && names.contains(name(((Formula.Apply) implied).arguments().get(0)))) {
-                hints.computeIfAbsent(name(((Formula.Apply) implied).arguments().get(0)), n -> new ArrayList<>()).add(theorem.facts());
+                    && goals.containsKey(name(implied.parts().get(0)))) {
+                hints.computeIfAbsent(goals.get(name(implied.parts().get(0))), n -> new ArrayList<>()).add(theorem.facts());
                 premises.put(theorem, claim.arguments().get(0));
             } else if (theorem.own()) {
                 // What a module that this one extends says besides is its own affair.
@@ -163,13 +166,15 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
     /** Returns a module's theorems that a proof with any invariant leaves unproved. Hints for a given invariant are among them. */
     public static List<Theorem> besidesInvariance(FlatModule specification) {
         return Stream.concat(theorems(specification).stream().filter(theorem -> theorem.own() && !isInvariance(theorem)),
-                temporal(specification).stream()).toList();
+                unread(specification).stream()).toList();
     }
 
-    /** Returns the {@link TemporalTheorems}, which the induction leaves out. Their statements are not read. */
-    public static List<Theorem> temporal(FlatModule specification) {
-        return TemporalTheorems.claimed(specification.resolved()).stream()
-                .map(step -> new Theorem(name(step), Lowering.origin(step.position(), Level.TEMPORAL), null, Set.of(), true)).toList();
+    /** Returns the theorems that the induction leaves out: those of inner modules, and the {@link TemporalTheorems}. */
+    public static List<Theorem> unread(FlatModule specification) {
+        Stream<Theorem> inner = specification.syntax().module().units(Unit.Nested.class).flatMap(Unit.Nested::theorems)
+                .map(t -> new Theorem(t.named().orElse("the theorem at " + t.origin()), t.origin(), null, Set.of(), true));
+        return Stream.concat(inner, TemporalTheorems.claimed(specification.resolved()).stream()
+                .map(step -> new Theorem(name(step), Lowering.origin(step.position(), Level.TEMPORAL), null, Set.of(), true))).toList();
     }
 
     /** Returns the {@code Spec} of the theorems {@code Spec => []P} in a module that {@link #of} accepts. */
@@ -216,8 +221,6 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
                 all.add(theorem(specification, step, claim.statement()));
             }
         }
-        specification.syntax().module().units(Unit.Nested.class).flatMap(Unit.Nested::theorems)
-                .forEach(t -> all.add(new Theorem(t.named().orElse("the theorem at " + t.origin()), t.origin(), null, Set.of(), true)));
         return all;
     }
 
