@@ -290,7 +290,7 @@ public class Audit {
         findings.check("explorer",
                 () -> new ExplorerChecks(specs, settings.library(), failures, machine.writeLock(), findings)
                         .run(algorithm, explored, results(), progress, loaded));
-        prove(algorithm.name(), proofs, progress, findings);
+        prove(algorithm.name(), folder, proofs, progress, findings);
         Report report = report(algorithm.name(), findings);
         results().recordAudit(report.algorithm(), report.json());
         return report;
@@ -313,7 +313,8 @@ public class Audit {
         }
     }
 
-    private void prove(String name, List<Path> proofs, Consumer<String> progress, Findings findings) throws InterruptedException {
+    private void prove(String name, Path folder, List<Path> proofs, Consumer<String> progress, Findings findings)
+            throws InterruptedException {
         if (proofs.isEmpty()) {
             findings.add(Finding.none("safety proof"));
         } else if (extent != Extent.FULL) {
@@ -337,6 +338,11 @@ public class Audit {
                     }
                 });
                 findings.stopAtSymptoms();
+            }
+            for (String cited : CitedProofs.unstated(folder)) {
+                findings.add(new Finding("theorem " + cited, "UNKNOWN: its module does not state it", Grade.UNDECIDED));
+                findings.explain(Claims.FILE_NAME + " cites " + cited + ", which that module does not state. "
+                        + "Correct the name, or cite the module in which the theorem stands");
             }
         }
     }
@@ -396,7 +402,7 @@ public class Audit {
         findings.check("names and properties",
                 () -> ModelChecks.passedOver(Mistakes.passedOver(ManifestReader.read(folder.resolve(ManifestReader.FILE_NAME))), findings));
         ModelChecks.liveness(folder, name, findings);
-        prove(name, proofs, line -> { }, findings);
+        prove(name, folder, proofs, line -> { }, findings);
         costs().record(name, models.processorTime(), running);
         return report(name, findings);
     }

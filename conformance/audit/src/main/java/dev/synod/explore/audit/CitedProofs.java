@@ -2,6 +2,7 @@ package dev.synod.explore.audit;
 
 import dev.synod.explore.ProofResults;
 import dev.synod.explore.claims.Claims;
+import dev.synod.explore.claims.Theorems;
 import dev.synod.prove.modules.ProofFiles;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.manifest.ModelFinder;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,7 +39,7 @@ final class CitedProofs {
                 Claims.read(folder).claims().stream().filter(claim -> !onlySafety || claim.kind().equals("safety"))
                         .sorted(Comparator.comparing(claim -> !claim.kind().equals("safety")))
                         .flatMap(claim -> claim.theorems().stream())
-                        .forEach(cited -> proofs.add(folder.resolve(cited.split(":", 2)[0].strip() + ".tla")));
+                        .forEach(cited -> proofs.add(module(folder, cited)));
             } else {
                 for (Path module : ModelFinder.modulesBelow(folder, path -> false)) {
                     boolean proves = module.toString().endsWith(SUFFIX)
@@ -51,6 +53,28 @@ final class CitedProofs {
             throw new UncheckedIOException(e);
         }
         return proofs.stream().map(Path::normalize).distinct().toList();
+    }
+
+    /** Returns the citations of theorems that their modules do not state. A proof of the module does not cover them. */
+    static List<String> unstated(Path folder) {
+        List<String> unstated = new ArrayList<>();
+        try {
+            List<Claims.Claim> claims = Files.isRegularFile(folder.resolve(Claims.FILE_NAME))
+                    ? Claims.read(folder).claims() : List.of();
+            for (String cited : claims.stream().flatMap(claim -> claim.theorems().stream()).distinct().toList()) {
+                String theorem = cited.substring(cited.indexOf(':') + 1).strip().replaceAll("\\s+", " ");
+                if (Theorems.statement(module(folder, cited), theorem).isEmpty()) {
+                    unstated.add(cited);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return unstated;
+    }
+
+    private static Path module(Path folder, String citation) {
+        return folder.resolve(citation.split(":", 2)[0].strip() + ".tla");
     }
 
     /** Returns a hash of the modules and jars on which a result about a module depends. */

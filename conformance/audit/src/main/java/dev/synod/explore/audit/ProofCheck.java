@@ -49,6 +49,8 @@ final class ProofCheck {
     private final Path cache;
     /** The report of the refuted obligation, or else of the first one that is open. */
     private final List<String> failure = new ArrayList<>();
+    /** What the proof has inferred about the constants, and needs. */
+    private List<String> provisos = List.of();
     private boolean refuted;
 
     ProofCheck(Path module, List<Path> library, Path work) {
@@ -89,8 +91,8 @@ final class ProofCheck {
             ProofResults.Attempt attempt = new ProofResults(work).begin(module, library);
             Result result = prove(attempt);
             attempt.record(result);
-            // A module may have been edited meanwhile.
-            if (result == Result.PROVED && passed.equals(passedMarker())) {
+            // A module may have been edited meanwhile, and the marker cannot hold provisos.
+            if (result == Result.PROVED && provisos.isEmpty() && passed.equals(passedMarker())) {
                 ProofCache.add(passed);
             }
             report(what, result, findings);
@@ -126,6 +128,7 @@ final class ProofCheck {
                         }
                     }));
             attempt.outline(result.session().outline());
+            provisos = result.obligations().provisos();
             result.obligations().firstFailure().map(Judgement::story).ifPresent(failure::addAll);
             return result(result.verdict(), !result.session().unconfirmed().isEmpty());
         } catch (CancellationException e) {
@@ -168,7 +171,7 @@ final class ProofCheck {
 
     private void report(String what, Result result, Findings findings) {
         if (result == Result.PROVED) {
-            proved(what, "", findings);
+            proved(what, provisos.isEmpty() ? "" : ", provided that " + String.join(" and ", provisos), findings);
             return;
         }
         findings.add(switch (result) {

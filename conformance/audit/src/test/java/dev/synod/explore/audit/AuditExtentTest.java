@@ -144,6 +144,42 @@ class AuditExtentTest {
     }
 
     @Test
+    void aCitedTheoremMustStandInItsModule() throws Exception {
+        Files.writeString(file("Facts.tla"), "---- MODULE Facts ----\nTHEOREM Wrong == 1 = 2 OBVIOUS\n====\n");
+        proof("Invariant == Types\nTHEOREM Spec => []Types\n  LEMMA Less == 1 < 2 OBVIOUS");
+        edit("Tally_proof.tla", "EXTENDS Tally", "EXTENDS Tally, Facts");
+        Files.writeString(file("claims.json"), """
+                {"system": "none", "claims": [{"kind": "safety", "claim": "It counts.", "theorems": [
+                  "Tally_proof: Spec => []Types", "Tally_proof: Less", "Tally_proof: Wrong", "Tally_proof: Gone"]}]}
+                """);
+        Audit.Report report = audit(Extent.FULL);
+
+        assertThat(report.standing()).isEqualTo(Standing.UNDECIDED);
+        assertThat(verdicts(report)).filteredOn(verdict -> verdict.startsWith("theorem")).containsExactly(
+                "theorem Tally_proof: Wrong: UNKNOWN: its module does not state it",
+                "theorem Tally_proof: Gone: UNKNOWN: its module does not state it");
+    }
+
+    @Test
+    void aProofKeepsItsProvisosInEveryRun() throws Exception {
+        Files.writeString(file("From_proof.tla"), """
+                ---- MODULE From_proof ----
+                EXTENDS Integers
+                CONSTANT N
+                VARIABLE x
+                Spec == x = N /\\ [][x' = x + 1]_x
+                Invariant == x \\in Int
+                THEOREM Spec => []Invariant
+                ====
+                """);
+
+        for (int run = 0; run < 2; run++) {
+            assertThat(verdicts(audit(Extent.FULL)))
+                    .contains("proof From_proof: ok: proved Invariant, provided that N is an integer");
+        }
+    }
+
+    @Test
     void aFalseTheoremOfProgressFails() throws Exception {
         Audit.Report report = auditOfProgress("\\A p \\in Node : count[p] = Most");
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.checker.ModelScope;
 import dev.synod.explore.claims.Claims;
 import dev.synod.explore.claims.Claims.Claim;
+import dev.synod.explore.claims.Theorems;
 import dev.synod.report.claims.Evidence.Source;
 import dev.synod.report.claims.Evidence.Status;
 import dev.synod.runtime.Algorithms;
@@ -96,7 +97,7 @@ public final class EvidenceFinder {
             }
             Path module = folder.resolve(reference.group(1) + ".tla").normalize();
             Optional<String> statement = Theorems.statement(module, reference.group(3));
-            if (statement.isEmpty()) {
+            if (statement.isEmpty() || Theorems.omitsAProof(module)) {
                 return Evidence.unsupported("there is no theorem " + theorem + ", or its module omits a proof");
             }
             sources.add(new Source(reference.group(2) + "_proof", module, statement.get()));
