@@ -18,6 +18,7 @@ import dev.synod.prove.entry.TheoremMethods;
 import dev.synod.prove.inference.ExclusionSearch;
 import dev.synod.prove.instance.Walks;
 import dev.synod.prove.reports.ProofSession;
+import dev.synod.prove.reports.Unconfirmed;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
 import dev.synod.tlc.UnsupportedByToolException;
@@ -257,6 +258,9 @@ final class ProveCommand implements Callable<Integer> {
         if (counterexamples != null && result.written().stream().anyMatch(theorem -> !theorem.isProved())) {
             notices().println("  warning: --counterexamples writes no trace for a written proof");
         }
+        if (result.inductions().isEmpty() && !(without.isEmpty() && bounds.isEmpty())) {
+            notices().println("  warning: --bound and --without have no effect, because the module has no induction of its own");
+        }
         if (export != null && !result.inductions().isEmpty()) {
             exportInduction(prover, module, out);
         }
@@ -388,10 +392,12 @@ final class ProveCommand implements Callable<Integer> {
         report.add(whole);
         whole.findingsAndNotes().forEach(note -> out.println("  " + note));
         if (!whole.isProved()) {
-            out.println("  The whole invariant is " + (whole.isRefuted()
-                    ? "not inductive, or does not imply the properties" : "not proved") + ". Complete the proof before using --needed");
+            out.println("  The module is not proved with the whole invariant. Complete the proof before using --needed");
             out.flush();
             return verdict(whole);
+        }
+        if (whole.isUnconfirmed()) {
+            out.println("  " + Unconfirmed.WARNING);
         }
         out.println("  Each conjunct is left out in turn, and the invariant is what is left:");
         out.flush();

@@ -128,6 +128,18 @@ class MixedProofsTest {
 
     @Test
     @Tag("sweep")
+    void theOptionsOfAnInductionSayWhenAWrittenProofIsTheObstacle(@TempDir Path folder) throws IOException {
+        String module = counter(folder, "THEOREM x = x OBVIOUS").toString();
+        assertThat(CommandRun.of("prove", module, "--specs", folder.toString(), "--without", "Invariant").ending(0))
+                .contains("--without have no effect");
+
+        counter(folder, "THEOREM Spec => []Invariant THEOREM Wrong == x = 1 OBVIOUS");
+        assertThat(CommandRun.of("prove", module, "--specs", folder.toString(), "--needed").ending(1))
+                .contains("Wrong", "The module is not proved").doesNotContain("not inductive");
+    }
+
+    @Test
+    @Tag("sweep")
     void aModuleOfLemmasClaimsNoInheritedTheorem(@TempDir Path folder) throws IOException {
         counter(folder, "THEOREM Spec => [](x < 3)");
         Path lemmas = Files.writeString(folder.resolve("Less_proof.tla"),
