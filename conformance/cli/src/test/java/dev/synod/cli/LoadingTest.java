@@ -144,7 +144,8 @@ class LoadingTest {
     void noConjunctIsNeededForAFalseTheorem() throws IOException {
         edit("Steps.tla", "inside \\in 0..2", "inside \\in Nat /\\ inside < 2");
 
-        assertThat(synod("prove @Gate_proof.tla --needed").ending(1)).contains("not inductive").doesNotContain("is needed");
+        assertThat(synod("prove @Gate_proof.tla --needed").ending(1))
+                .contains("counterexample to induction", "not proved with the whole invariant").doesNotContain("is needed");
     }
 
     @Test
