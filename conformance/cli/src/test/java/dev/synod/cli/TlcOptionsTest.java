@@ -7,6 +7,8 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -248,6 +250,19 @@ class TlcOptionsTest {
     void tlcLetsAModelDefineWhatABundledModuleOnlyImports() throws IOException {
         Files.writeString(module, SPEC.replace("FiniteSetsExt", "SequencesExt").replace("Never ==", "Cardinality(s) == 0\nNever =="));
         assertThat(CommandRun.of(List.of("tlc", "-deadlock", "-config", config, module)).ending(0)).containsOnlyOnce("TLC2 Version");
+    }
+
+    @Test
+    @Tag("sweep")
+    void tlcStartsInTheSameSecondAsAnEarlierRun() throws IOException {
+        DateTimeFormatter bySecond = DateTimeFormatter.ofPattern("yy-MM-dd-HH-mm-ss");
+        LocalDateTime now = LocalDateTime.now();
+        for (int second = 0; second < 60; second++) {
+            Files.createDirectories(folder.resolve("states").resolve(bySecond.format(now.plusSeconds(second))));
+        }
+
+        assertThat(CommandRun.of(List.of("tlc", "-deadlock", "-config", config, module)).ending(0))
+                .contains("4 distinct states found");
     }
 
     @Tag("sweep")

@@ -33,6 +33,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class TlcCommandLine {
     private static final String LIBRARY = "-DTLA-Library=";
+    /** Otherwise TLC names the folder of its states by the second, and fails if it starts twice in one. */
+    private static final String FOLDERS_BY_MILLISECOND = "-Dutil.FileUtil.milliseconds=true";
     private static final String CONFIG = "-config";
     private static final int PARSE_ERROR = 150;
     private static final int CONFIG_ERROR = 151;
@@ -197,7 +199,7 @@ public final class TlcCommandLine {
         Optional<Path> archive = ClassDataArchive.find(tools, UserCache.folder().resolve("classes"));
         PrintedErrors errors = new PrintedErrors();
         return errors.status(new ToolProcess(temporary -> {
-            List<String> line = new ArrayList<>(List.of(ToolProcess.java()));
+            List<String> line = new ArrayList<>(List.of(ToolProcess.java(), FOLDERS_BY_MILLISECOND));
             line.addAll(TlcCommand.withOwn(TlcCommand.virtualMachine(false, archive), java));
             line.addAll(ToolProcess.environment(temporary));
             line.addAll(properties);
