@@ -1,6 +1,7 @@
 package dev.synod.explore.claims;
 
 import dev.synod.spec.config.SourceText;
+import dev.synod.spec.source.ModuleText;
 import dev.synod.tlc.TlaSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +19,6 @@ public final class Theorems {
     private static final Pattern THEOREM = Pattern.compile(KEYWORD + "\\s*(?:(\\w+)\\s*==)?(.*?)"
             + "(?=<\\d+>|\\b(?:PROOF|BY|OBVIOUS|OMITTED)\\b|" + KEYWORD + "|^\\S|\\z)",
             Pattern.MULTILINE | Pattern.DOTALL);
-    private static final Pattern END = Pattern.compile("^====", Pattern.MULTILINE);
     private static final Pattern OMITTED = Pattern.compile("\\b(?:OMITTED|AXIOM)\\b");
 
     private Theorems() {
@@ -26,14 +26,16 @@ public final class Theorems {
 
     /** Returns whether a module omits a proof or has an axiom. */
     public static boolean omitsAProof(Path module) throws IOException {
-        return OMITTED.matcher(text(module)).find();
+        return OMITTED.matcher(ModuleText.firstCode(text(module))).find();
     }
 
     /** Returns the statement of the module's own theorem with this name or statement. */
     public static Optional<String> statement(Path module, String theorem) throws IOException {
-        Matcher found = THEOREM.matcher(text(module));
+        String text = text(module);
+        Matcher found = THEOREM.matcher(ModuleText.firstCode(text));
         while (found.find()) {
-            String statement = found.group(2).strip().replaceAll("\\s+", " ");
+            String written = text.substring(found.start(2), found.end(2));
+            String statement = TlaSource.withoutComments(written).strip().replaceAll("\\s+", " ");
             if (theorem.equals(found.group(1)) || theorem.equals(statement)) {
                 return Optional.of(statement);
             }
@@ -42,6 +44,6 @@ public final class Theorems {
     }
 
     private static String text(Path module) throws IOException {
-        return Files.isRegularFile(module) ? END.split(TlaSource.withoutComments(SourceText.read(module)), 2)[0] : "";
+        return Files.isRegularFile(module) ? SourceText.read(module) : "";
     }
 }

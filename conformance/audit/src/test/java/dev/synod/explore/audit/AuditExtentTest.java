@@ -161,6 +161,28 @@ class AuditExtentTest {
     }
 
     @Test
+    void onlyTheCodeOfAModuleStatesATheorem() throws Exception {
+        Files.writeString(file("Facts.tla"), """
+                To do: THEOREM Before == FALSE
+                ---- MODULE Facts ----
+                Text == "THEOREM Quoted == FALSE"
+                ---- MODULE Inner ----
+                ====
+                THEOREM Late == TRUE OBVIOUS
+                THEOREM "a" # (* differs from *) "b" OBVIOUS
+                ====
+                THEOREM After == FALSE
+                """);
+        Path claims = Files.writeString(file("claims.json"), """
+                {"system": "none", "claims": [{"kind": "safety", "claim": "It counts.", "theorems": [
+                  "Facts: Before", "Facts: Quoted", "Facts: Late", "Facts: \\"a\\" # \\"b\\"", "Facts: After"]}]}
+                """);
+
+        assertThat(CitedProofs.unstated(claims.getParent()))
+                .containsExactly("Facts: Before", "Facts: Quoted", "Facts: After");
+    }
+
+    @Test
     void aProofKeepsItsProvisosInEveryRun() throws Exception {
         Files.writeString(file("From_proof.tla"), """
                 ---- MODULE From_proof ----

@@ -56,6 +56,12 @@ public record ModuleText(Optional<String> rewritten, Map<String, String> appende
         return UnicodeOperators.toAscii(text, withoutStrings(text));
     }
 
+    /** Returns a text up to its first module's end, with blanks for the preamble, comments and the contents of strings. */
+    public static String firstCode(String text) {
+        Matcher header = HEADER.matcher(text);
+        return header.find() ? " ".repeat(header.start()) + code(text.substring(header.start())) : "";
+    }
+
     private static String withoutStrings(String text) {
         return STRING.matcher(text).replaceAll(string -> '"' + " ".repeat(string.group().length() - 2) + '"');
     }
