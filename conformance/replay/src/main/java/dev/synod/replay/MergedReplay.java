@@ -60,8 +60,6 @@ final class MergedReplay {
     /** Events between two places to which the search can go back. */
     private static final int STRIDE = 64;
     private static final int MAX_CHECKPOINTS = 32;
-    /** The most logs that are named in the message if no order was found. */
-    private static final int MAX_STOPS = 8;
 
     /** Loads the specification that a header names. */
     private final BiFunction<TraceHeader, String, Loaded> specifications;
@@ -93,17 +91,9 @@ final class MergedReplay {
     private boolean crowded;
     /** Whether a search of all orders had too many states. One that starts earlier has these too, unless orders are left out. */
     private boolean tooWide;
-    /** Whether the search was given up because of {@link StuckOrder#isOutOfReach}. */
-    private boolean givenUp;
-    private final StuckOrder stuck = new StuckOrder();
+    private StuckOrder stuck;
     private Failure furthest;
     private long level;
-    /** The most events that an order explained. */
-    private long most;
-    /** For each log, the number of events that some order has explained. */
-    private long[] explained;
-    /** For each log, the first event that no order has explained, if one was tried. */
-    private Stop[] stops;
     /** For each log, why its furthest event could not be read in some order, with its position. */
     private final Map<Integer, Map.Entry<Long, TraceFormatException>> unreadable = new TreeMap<>();
 
@@ -146,14 +136,6 @@ final class MergedReplay {
                     || other.level == level && (other.unfit != null && unfit == null || !other.inAny && inAny);
         }
     }
-
-    /**
-     * An event that no order has explained so far.
-     *
-     * @param position its place in its log, from 0
-     * @param behind   the most events that were explained before it was tried
-     */
-    private record Stop(long position, long behind, TraceEvent event, long line) {}
 
     /** A cut, comparable by its counts and by the line that is half taken there, which may be null. */
     private record Cut(long[] counts, Object line) {
@@ -238,8 +220,7 @@ final class MergedReplay {
             // Properties are judged on all behaviours; to explain the logs one is enough.
             SpecChecker.Session origin = judges || !merge.hasOneLogANode() ? checker.open(name, header)
                     : checker.openMerged(name, header);
-            explained = new long[merge.size()];
-            stops = new Stop[merge.size()];
+            stuck = new StuckOrder(merge.size());
             Verdict begun = origin.begin();
             if (begun != null) {
                 return result(name, merge, begun, origin, 0, start);
@@ -263,9 +244,7 @@ final class MergedReplay {
             if (crowded && isDecidedDepthFirst(true) || decided != null) {
                 return decided;
             }
-            if (givenUp) {
-                return failed(name, merge, origin, start);
-            } else if (refuted || tooWide) {
+            if (refuted || tooWide) {
                 return lost != null && crowded && isDecidedDepthFirst(false) ? decided : failed(name, merge, origin, start);
             }
             furthest = null;
@@ -304,17 +283,27 @@ final class MergedReplay {
                     || session.begin() != null) {
                 return null;
             }
-            SpecChecker.Witness found = session.witness(all.events, all.lines, all, brief);
+            SpecChecker.Session origin = session.fork();
+            SpecChecker.Witness found;
+            try {
+                found = session.witness(all.events, all.lines, all, brief);
+            } catch (MergedEvents.TooManySteps e) {
+                // The search through all states reports the limit.
+                all.report(stuck, origin);
+                return null;
+            }
             if (found.verdict() == null) {
                 return ok(name, merge, new Reached(all.end, session), start);
             }
-            most = Math.max(most, found.events());
-            return found.verdict() instanceof Verdict.Diverged diverged && merge.doubtfulOrder() == null
-                    ? result(all.logOf(diverged.divergence().event()), merge, diverged, session, found.events(), start, List.of(
-                            Finding.of(FindingKind.MERGED_ORDER, "no order that the clocks allow explains more than " + found.events()
-                            + " events of these " + merge.size() + " logs; event numbers are those of one of the orders"))) : null;
-        } catch (TraceFormatException | SpecException | MergedEvents.TooManySteps e) {
-            // The search through all states reports the limit, or what is wrong with the input.
+            if (found.verdict() instanceof Verdict.Diverged diverged && merge.doubtfulOrder() == null) {
+                return result(all.logOf(diverged.divergence().event()), merge, diverged, session, found.events(), start, List.of(
+                        Finding.of(FindingKind.MERGED_ORDER, "no order that the clocks allow explains more than " + found.events()
+                        + " events of these " + merge.size() + " logs; event numbers are those of one of the orders")));
+            }
+            all.report(stuck, origin);
+            return null;
+        } catch (TraceFormatException | SpecException e) {
+            // The search through all states reports what is wrong with the input.
             return null;
         }
     }
@@ -400,7 +389,7 @@ final class MergedReplay {
             Reached from = places.get(Math.max(0, places.size() - back));
             lost = null;
             Reached found = search(merge, new Reached(from.cut().clone(), from.session().fork()), failed + STRIDE);
-            if (found != null || steps >= allowed || tooWide || givenUp) {
+            if (found != null || steps >= allowed || tooWide) {
                 return found;
             }
             if (back >= places.size()) {
@@ -426,7 +415,6 @@ final class MergedReplay {
         while (level < until) {
             Map<Cut, SpecChecker.Session> next = new LinkedHashMap<>();
             long candidates = 0;
-            long stepsBefore = steps;
             for (Map.Entry<Cut, SpecChecker.Session> e : now.entrySet()) {
                 Reached at = new Reached(e.getKey().counts(), e.getValue());
                 List<Integer> enabled = merge.enabled(at.cut());
@@ -462,13 +450,6 @@ final class MergedReplay {
             }
             now = next;
             level++;
-            if (until < Long.MAX_VALUE && stuck.isOutOfReach(level, steps - stepsBefore, maxSteps)) {
-                crowded = true;
-                givenUp = true;
-                lost = "a line contradicts its own log, and trying all orders would probably take more than " + maxSteps
-                        + " steps " + ReplayLimits.limit("merge-steps", maxSteps);
-                return null;
-            }
             if (judges && opinion != null) {
                 // Each behaviour that explains the logs goes through one of them.
                 opinion.explained(now.values().stream().flatMap(session -> session.states().stream()).distinct().toList());
@@ -528,22 +509,15 @@ final class MergedReplay {
             unreadable.merge(log, Map.entry(position, e), (one, other) -> one.getKey() >= other.getKey() ? one : other);
         }
         if (verdict == null && unfit == null) {
-            explained[log] = Math.max(explained[log], position + 1);
-            most = Math.max(most, at.events() + 1);
-            stuck.explained(event.n());
+            stuck.explained(log, position + 1, event.n());
             return true;
         }
-        Stop stop = stops[log];
-        if (stop == null || stop.position() < position || stop.position() == position && stop.behind() < at.events()) {
-            stops[log] = new Stop(position, at.events(), event, line);
-        }
+        boolean rejected = unfit == null && !(verdict instanceof Verdict.Unknown);
+        stuck.stopped(log, position, new Cause.Origin(event, merge.name(log), line), rejected ? at.session() : null);
         if (verdict instanceof Verdict.Unknown unknown) {
             crowded |= session.hasTooManyStates();
             lost = lost == null ? "in one of the orders " + unknown.reason() : lost;
             return false;
-        }
-        if (unfit == null) {
-            stuck.refused(log, new Cause.Origin(event, merge.name(log), line), at.session());
         }
         Failure failure = new Failure(at.events(), at.session(), event, merge.name(log), line, unfit, session.mayComeFirst(), null);
         if (failure.tellsMoreThan(furthest)) {
@@ -572,10 +546,11 @@ final class MergedReplay {
     private ValidatedTrace failed(String name, CausalMerge merge, SpecChecker.Session origin, long start) {
         if (lost != null) {
             return result(name, merge, new Verdict.Unknown("no order that the clocks allow was found to be a behaviour, but "
-                    + lost + ". " + stopped(merge), List.of()), origin, most, start).with(stuck.suspect().orElse(null));
+                    + lost + ". " + stuck.describe(), List.of()), origin, stuck.furthest(), start)
+                    .with(stuck.suspect().orElse(null));
         }
         // An event that could not be read has refuted no order, unless another order shows that it is well-formed.
-        TraceFormatException unfit = unreadable.entrySet().stream().filter(e -> e.getValue().getKey() >= explained[e.getKey()])
+        TraceFormatException unfit = unreadable.entrySet().stream().filter(e -> !stuck.isExplained(e.getKey(), e.getValue().getKey()))
                 .map(e -> e.getValue().getValue()).findFirst().orElse(furthest.unfit());
         if (unfit != null) {
             return result(name, merge, new Verdict.Malformed(unfit.getMessage()), furthest.session(), level, start);
@@ -590,23 +565,6 @@ final class MergedReplay {
                         + " logs that the clocks allow is a behaviour; event numbers are those of one of them"
                         : "no order that the clocks allow explains more than " + furthest.level() + " events of these "
                         + merge.size() + " logs; event numbers are those of one that goes as far"))).with(furthest.place());
-    }
-
-    /** Returns how far the orders came that were tried, and which event of each log stopped them. */
-    private String stopped(CausalMerge merge) {
-        List<String> events = new ArrayList<>();
-        for (int log = 0; log < stops.length; log++) {
-            Stop stop = stops[log];
-            // What was refused in one order and explained in another stopped nothing.
-            if (stop != null && stop.position() >= explained[log]) {
-                events.add(merge.name(log) + ":" + stop.line() + " (" + stop.event().describe() + " at " + stop.event().node()
-                        + ", tried behind up to " + stop.behind() + " events)");
-            }
-        }
-        int more = events.size() - MAX_STOPS;
-        return "The orders that were tried explain up to " + most + " events" + (events.isEmpty() ? ""
-                : "; none of them explains " + String.join(", nor ", events.subList(0, Math.min(MAX_STOPS, events.size())))
-                        + (more > 0 ? ", nor the next events of " + more + " other logs" : ""));
     }
 
     private ValidatedTrace result(String name, CausalMerge merge, Verdict verdict, SpecChecker.Session session, long events,

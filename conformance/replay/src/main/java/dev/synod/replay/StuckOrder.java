@@ -6,70 +6,140 @@ import dev.synod.replay.validated.TraceText;
 import dev.synod.replay.validated.ValidatedTrace.Suspect;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Keeps the events that stop the furthest order of merged logs, and names a suspect. It refutes nothing. */
+/**
+ * Keeps, for each merged log, the first line that no tried order has explained, and names one of them as the suspect.
+ * It refutes nothing, and never ends a search: an order that was not tried may explain any of these lines.
+ */
 @NullMarked
 final class StuckOrder {
-    /** Correct logs mostly get past such a place in fewer steps, which take a fraction of a second. */
+    /** Correct logs mostly get past such a line in fewer steps, which take a fraction of a second. */
     private static final int PATIENCE = 2_000;
-    /** This part of the limit is always spent, so that a brief burst of concurrent events does not end the search. */
-    private static final int SHARE_OF_LIMIT = 20;
+    /** The most logs that {@link #describe} names. */
+    private static final int MAX_STOPS = 8;
 
     /** What an event contradicts, the weakest first. With none, it may only be waiting for the log that is stuck. */
     private enum Evidence { NONE, OTHER_LOG, OWN_LOG, OWN_STATE }
 
-    private record Refusal(Cause.Origin at, SpecChecker.Session before) {}
+    /**
+     * The latest attempt at a line.
+     *
+     * @param position the line's event in its log, from 0
+     * @param before   the states that rejected it; null if it was undecided or could not be read
+     */
+    private record Stop(long position, Cause.Origin at, SpecChecker.@Nullable Session before) {
+        /** Returns how many events of all logs came before it. */
+        long behind() {
+            return at.event().n() - 1;
+        }
+    }
 
-    private final Map<Integer, Refusal> byLog = new LinkedHashMap<>();
+    /** The stops by log, in the order of their attempts. */
+    private final Map<Integer, Stop> stops = new LinkedHashMap<>();
+    /** For each log, how many of its events some order has explained. */
+    private final long[] explained;
     private long furthest;
     private long stepsInVain;
-    private boolean contradictsItsNode;
 
-    /** Notes that some order explains so many events. Prints the suspect if the search stays stuck. */
-    void explained(long events) {
-        if (events > furthest) {
-            furthest = events;
-            byLog.clear();
+    StuckOrder(int logs) {
+        explained = new long[logs];
+    }
+
+    /** Returns the most events that one order has explained. */
+    long furthest() {
+        return furthest;
+    }
+
+    /** Returns whether some order has explained the event at a position of a log. */
+    boolean isExplained(int log, long position) {
+        return position < explained[log];
+    }
+
+    /**
+     * Notes that an order has explained so many events of a log. Prints the suspect if the search stays stuck.
+     *
+     * @param total the events of all logs that this order has explained
+     */
+    void explained(int log, long events, long total) {
+        explained[log] = Math.max(explained[log], events);
+        if (total > furthest) {
+            furthest = total;
             stepsInVain = 0;
-            contradictsItsNode = false;
-        } else if (!byLog.isEmpty() && ++stepsInVain == PATIENCE) {
-            suspect().ifPresent(found -> {
-                contradictsItsNode = evidence(found) == Evidence.OWN_STATE;
-                System.err.println("still trying other orders of the logs\n" + String.join("\n", TraceText.of(found)));
-            });
+        } else if (++stepsInVain == PATIENCE) {
+            suspect().ifPresent(found -> System.err.println(
+                    "still trying other orders of the logs\n" + String.join("\n", TraceText.of(found))));
         }
     }
 
     /**
-     * Returns whether a breadth-first search should give up now instead of at its limit. Another order hardly ever
-     * helps an event that contradicts what its own log did to its node's state, so going on could only refute the
-     * logs. That needs every level up to the suspect, and these are estimated to cost as much as the last one.
+     * Notes that an order did not explain the event at a position of a log.
+     *
+     * @param before the states that rejected it; null if it was undecided or could not be read
      */
-    boolean isOutOfReach(long level, long stepsOfLevel, long limit) {
-        return contradictsItsNode && stepsInVain > limit / SHARE_OF_LIMIT && stepsOfLevel * (furthest - level) > limit;
-    }
-
-    /** Notes a rejected event. The session needs no copy: if it takes another event, that order is the furthest. */
-    void refused(int log, Cause.Origin at, SpecChecker.Session before) {
-        if (at.event().n() > furthest) {
-            byLog.putIfAbsent(log, new Refusal(at, before));
+    void stopped(int log, long position, Cause.Origin at, SpecChecker.@Nullable Session before) {
+        Stop known = stops.get(log);
+        boolean isFurther = known == null || known.position() < position
+                || known.position() == position && known.at().event().n() < at.event().n();
+        if (isFurther && !isExplained(log, position)) {
+            stops.remove(log);
+            stops.put(log, new Stop(position, at, before == null ? null : before.fork()));
         }
     }
 
-    /** Returns the event that is most likely wrong, and among equals the earliest. */
+    /**
+     * Returns the unexplained line that is most likely wrong: among those that were tried behind the most events, the
+     * one with the strongest evidence, and among equals the earliest.
+     */
     Optional<Suspect> suspect() {
-        return byLog.values().stream().flatMap(StuckOrder::explain).max(Comparator.comparing(StuckOrder::evidence));
+        List<Stop> rejected = unexplained().values().stream().filter(stop -> stop.before() != null).toList();
+        long latest = rejected.stream().mapToLong(Stop::behind).max().orElse(0);
+        return rejected.stream().filter(stop -> stop.behind() == latest).flatMap(StuckOrder::explain)
+                .max(Comparator.comparing(StuckOrder::evidence));
     }
 
-    private static Stream<Suspect> explain(Refusal refusal) {
-        SpecChecker.Session session = refusal.before().fork();
-        if (session.accept(refusal.at().event(), refusal.at().line()) instanceof Verdict.Diverged diverged) {
+    /** Returns how far the tried orders came, and which line of each log none of them explains. */
+    String describe() {
+        String reach = "The orders that were tried explain up to " + furthest + " events";
+        Map<Integer, Stop> byLog = new TreeMap<>(unexplained());
+        if (byLog.isEmpty()) {
+            return reach;
+        }
+        String lines = byLog.values().stream().limit(MAX_STOPS).map(StuckOrder::describe)
+                .collect(Collectors.joining(", nor "));
+        int more = byLog.size() - MAX_STOPS;
+        String others = more > 0 ? ", nor the next events of " + more + " other logs" : "";
+        return reach + "; none of them explains " + lines + others;
+    }
+
+    private static String describe(Stop stop) {
+        Cause.Origin at = stop.at();
+        return at.log() + ":" + at.line() + " (" + at.event().describe() + " at " + at.event().node()
+                + ", tried behind up to " + stop.behind() + " events)";
+    }
+
+    /** What one order rejected and another explained has stopped nothing. */
+    private Map<Integer, Stop> unexplained() {
+        stops.entrySet().removeIf(stop -> isExplained(stop.getKey(), stop.getValue().position()));
+        return stops;
+    }
+
+    private static Stream<Suspect> explain(Stop stop) {
+        SpecChecker.Session before = stop.before();
+        if (before == null) {
+            return Stream.of();
+        }
+        SpecChecker.Session session = before.fork();
+        if (session.accept(stop.at().event(), stop.at().line()) instanceof Verdict.Diverged diverged) {
             Cause cause = ReplaySession.cause(session, diverged.divergence());
-            return Stream.of(new Suspect(refusal.at().log(), diverged.divergence(), cause));
+            return Stream.of(new Suspect(stop.at().log(), diverged.divergence(), cause));
         }
         return Stream.of();
     }

@@ -125,7 +125,7 @@ class SharedExplanationTest {
         ReplayLimits few = ReplayLimits.DEFAULT.with(null, null, null, null, 100L);
         ValidatedTrace cut = validate(plain -> plain.withLimits(few), logs);
         assertThat(cut.verdict()).isInstanceOf(Verdict.Unknown.class);
-        assertThat(text(cut)).contains("1.ndjson:3 stops the furthest order", "Rises: A number", "1.ndjson:2)");
+        assertThat(text(cut)).contains("1.ndjson:3 is explained by no order", "Rises: A number", "1.ndjson:2)");
         assertThat(TraceJson.of(cut, false).at("/suspect/causes/0/since/log").asText()).endsWith("1.ndjson");
         assertThat(cut.rule()).startsWith("Suspected at ").endsWith("1.ndjson:3: Rises: A number never falls.");
     }
@@ -140,13 +140,13 @@ class SharedExplanationTest {
 
     @Test
     @Tag("sweep")
-    void aSearchThatCannotReachTheSuspectEndsEarlyAndAHigherLimitDecides() throws IOException {
+    void aSearchEndsOnlyAtItsLimitAndAHigherLimitDecides() throws IOException {
         String[] logs = {repeated("Set a", 20), "Set b 2; Set b 1", repeated("Set c", 20), repeated("Set d", 20)};
         ReplayLimits few = ReplayLimits.DEFAULT.with(null, null, null, null, 50_000L);
         ValidatedTrace cut = validate(plain -> plain.withLimits(few), logs);
         assertThat(cut.verdict()).isInstanceOf(Verdict.Unknown.class);
-        assertThat(((Verdict.Unknown) cut.verdict()).reason()).contains("a line contradicts its own log");
-        assertThat(text(cut)).contains("1.ndjson:3 stops");
+        assertThat(((Verdict.Unknown) cut.verdict()).reason()).contains("that takes more than 50000 steps");
+        assertThat(text(cut)).contains("1.ndjson:3 is explained by no order");
         assertThat(validate(logs).verdict()).isInstanceOf(Verdict.Diverged.class);
     }
 }

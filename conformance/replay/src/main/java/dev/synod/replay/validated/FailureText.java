@@ -51,7 +51,7 @@ final class FailureText {
         FailureText text = new FailureText();
         Divergence divergence = suspect.divergence();
         text.lines.add(Rows.row("suspect", suspect.log() + ":" + divergence.line()
-                + " stops the furthest order; one that was not tried may explain it"));
+                + " is explained by no order that was tried; another order may explain it"));
         text.closest(divergence.event(), divergence.closest(), suspect.cause());
         return text.finished();
     }

@@ -63,7 +63,7 @@ public record ValidatedTrace(ReplayResult result, String file, List<Finding> war
     /** Where merged logs diverge: after so many events of each log, the next event of one of them was rejected. */
     public record Rejection(List<Long> cut, int log) implements Detail {}
 
-    /** The event that stops the furthest order of merged logs. An order that was not tried may explain it. */
+    /** An event of merged logs that no tried order explains. Another order may explain it. */
     public record Suspect(String log, Divergence divergence, Cause cause) implements Detail {}
 
     /** Accepts no run with faults outside the system model: a lost message may look like a slow one. */

@@ -19,4 +19,8 @@ public interface EventOrder {
      * @param cut   how many of them each log has; empty at the start
      */
     List<Next> next(int taken, List<Long> cut);
+
+    /** Receives the longest order that a search has explained, as indices of events, however the search ended. */
+    default void furthest(List<Integer> events) {
+    }
 }

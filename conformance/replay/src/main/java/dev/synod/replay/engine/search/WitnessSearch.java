@@ -6,7 +6,9 @@ import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.MapValue;
 import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.Value;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -102,6 +104,7 @@ final class WitnessSearch {
     private final Map<Integer, Position> positions = new HashMap<>();
     private final TreeSet<Integer> waiting = new TreeSet<>();
     private int furthest;
+    private @Nullable Node firstAtFurthest;
     private long tasks;
     private long stored;
     private @Nullable Node witness;
@@ -124,6 +127,26 @@ final class WitnessSearch {
 
     /** Returns the end of a behaviour that explains all events; null if none was found. */
     @Nullable Node find(List<State> initial) {
+        try {
+            return search(initial);
+        } finally {
+            order.furthest(furthestOrder());
+        }
+    }
+
+    private List<Integer> furthestOrder() {
+        List<Integer> events = new ArrayList<>();
+        for (Node node = firstAtFurthest; node != null; node = node.previous()) {
+            boolean tookAnEvent = node.depth() == 0 && node.previous() != null;
+            if (tookAnEvent) {
+                events.add(node.last().event());
+            }
+        }
+        Collections.reverse(events);
+        return events;
+    }
+
+    private @Nullable Node search(List<State> initial) {
         initial.forEach(state -> add(0, new Node(state, null, "", new int[0], 0, new long[0])));
         while (witness == null && !waiting.isEmpty()) {
             if (forced && examined == furthest && isImpossible()) {
@@ -222,6 +245,7 @@ final class WitnessSearch {
     private void add(int at, Node node) {
         if (at > furthest) {
             furthest = at;
+            firstAtFurthest = node;
             stored = 0;
             positions.remove(at - WINDOW);
             if (waiting.remove(at - WINDOW)) {
