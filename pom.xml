@@ -259,6 +259,15 @@
           </configuration>
           <executions>
             <execution>
+              <id>default-compile</id>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <!-- What would stop the Javadoc of a release stops every build. -->
+                  <arg>-Xdoclint:all/protected,-missing</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
+            <execution>
               <id>default-testCompile</id>
               <configuration>
                 <skip>${tests.skipCompile}</skip>
@@ -473,6 +482,30 @@
                   <quiet>true</quiet>
                   <notimestamp>true</notimestamp>
                   <bottom>SPDX-License-Identifier: Apache-2.0</bottom>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Signs every artifact, for the bundle that .ci/bundle builds for Maven Central. -->
+      <id>central</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>signatures</id>
+                <goals><goal>sign</goal></goals>
+                <configuration>
+                  <!-- Takes the key from MAVEN_GPG_KEY, and needs no installed GnuPG. -->
+                  <signer>bc</signer>
+                  <useAgent>false</useAgent>
+                  <bestPractices>true</bestPractices>
                 </configuration>
               </execution>
             </executions>

@@ -71,4 +71,30 @@
       <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- As in the root pom.xml. -->
+      <id>central</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>signatures</id>
+                <goals><goal>sign</goal></goals>
+                <configuration>
+                  <!-- Takes the key from MAVEN_GPG_KEY, and needs no installed GnuPG. -->
+                  <signer>bc</signer>
+                  <useAgent>false</useAgent>
+                  <bestPractices>true</bestPractices>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -16,4 +16,27 @@
     <dependency><groupId>dev.synod</groupId><artifactId>synod-audit</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-bench</artifactId></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <!-- Maven Central requires a Javadoc jar beside every jar. -->
+      <id>central</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>no-javadoc</id>
+                <goals><goal>jar</goal></goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                  <classesDirectory>src/main/about</classesDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

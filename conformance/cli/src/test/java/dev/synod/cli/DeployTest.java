@@ -17,10 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs {@code .ci/deploy} against a file repository. */
+/** Runs {@code .ci/deploy} against a file repository, and {@code .ci/bundle} with a throw-away key. */
 @DisabledOnOs(OS.WINDOWS)
 class DeployTest {
     private static final String SCRIPT = Release.PROJECT.resolve(".ci/deploy").toString();
+    private static final String BUNDLE = Release.PROJECT.resolve(".ci/bundle").toString();
     private static final String VERSION = "9.8.7-team.1";
 
     @TempDir
@@ -85,6 +86,41 @@ class DeployTest {
 
         assertThat(run(0, "mvn", "--batch-mode", local, "--file", pom.toString(), "verify"))
                 .contains("synod-maven-plugin:" + VERSION, "Failures: 0, Errors: 0", "1 of 1 specification ok");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            example.org         | not the project's URL
+            https://example.org | no key to sign with
+            """)
+    void aBundleNeedsAnAddressAndAKey(String address, String message) throws Exception {
+        assertThat(run(2, "env", "MAVEN_GPG_KEY=", BUNDLE, VERSION, address)).contains(message, "usage:");
+    }
+
+    @Test
+    @Tag("deep")
+    void theBundleForMavenCentralIsSigned() throws Exception {
+        String home = "--homedir=" + Files.createDirectory(folder.resolve("keys"));
+        Path key = folder.resolve("key.asc");
+        try {
+            run(0, "gpg", home, "--batch", "--passphrase=", "--quick-generate-key", "Throw-away", "rsa2048", "sign");
+            run(0, "gpg", home, "--batch", "--armor", "--output=" + key, "--export-secret-keys");
+            run(0, "env", "MAVEN_GPG_KEY=" + Files.readString(key), BUNDLE, VERSION, "https://example.org/synod",
+                    "-Dmaven.repo.local=" + localRepository(), "-Dsynod.skip");
+            run(0, "jar", "--extract", "--file", "synod-" + VERSION + "-bundle.zip");
+
+            List<Path> signatures = Release.files(folder.resolve("dev/synod"), ".asc");
+            assertThat(signatures).extracting(file -> file.getFileName().toString().replace("-" + VERSION, ""))
+                    .contains("synod-bom.pom.asc", "synod-junit-javadoc.jar.asc", "synod-cli-bin.zip.asc")
+                    .noneMatch(name -> name.contains("case-studies"));
+            for (Path signature : signatures) {
+                run(0, "gpg", home, "--verify", signature.toString(), signature.toString().replaceFirst(".asc$", ""));
+            }
+            assertThat(folder.resolve("dev/synod/synod/" + VERSION + "/synod-" + VERSION + ".pom")).content()
+                    .contains("<synod.address>https://example.org/synod<");
+        } finally {
+            run(0, "gpgconf", home, "--kill", "all");
+        }
     }
 
     /** Makes a local repository that shares all downloads with the user's, except those of the group dev. */

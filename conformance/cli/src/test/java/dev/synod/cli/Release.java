@@ -15,7 +15,7 @@ import java.util.zip.ZipInputStream;
 /** A released commit, whose files tests read from the history. Without the history they are skipped, and .ci/compatibility fails. */
 enum Release {
     FIRST("efa3bef2"), SECOND("ea131b17"), THIRD("4ea56ef2"), FOURTH("1235888c"), FIFTH("e8aa13d1"), SIXTH("35c0c396"),
-    SEVENTH("8730d86a"), EIGHTH("12ee2d62"), NINTH("792b7078");
+    SEVENTH("8730d86a"), EIGHTH("12ee2d62"), NINTH("792b7078"), TENTH("832b2b9f");
 
     static final Path PROJECT = Path.of("..", "..").toAbsolutePath().normalize();
     /** What the releases printed or accepted, and programs written against them. */
@@ -69,6 +69,15 @@ enum Release {
             Files.copy(file, Files.createDirectories(copy.getParent()).resolve(copy.getFileName()));
         }
         return folder.resolve("store");
+    }
+
+    /** Copies a sample, whose files end in ".in" so that no other test takes them for the project's. */
+    static void copy(String sample, Path folder) throws IOException {
+        Path source = RESOURCES.resolve(sample);
+        for (Path input : files(source, ".in")) {
+            Path copy = folder.resolve(source.relativize(input).toString().replaceFirst("\\.in$", ""));
+            Files.copy(input, Files.createDirectories(copy.getParent()).resolve(copy.getFileName()));
+        }
     }
 
     /** Returns the lines of a list in {@link #RESOURCES}, without its comments. */

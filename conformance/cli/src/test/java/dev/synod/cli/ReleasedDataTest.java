@@ -70,7 +70,8 @@ class ReleasedDataTest {
     @ValueSource(strings = {"labs/raymond-implement", "labs/chang-roberts-specify", "e8aa13d1/labs/chang-roberts-specify",
         "e8aa13d1/labs/chang-roberts-prove", "35c0c396/labs/chang-roberts-specify", "35c0c396/labs/chang-roberts-prove",
         "8730d86a/labs/Turnstile-specify", "8730d86a/labs/cidon-prove", "12ee2d62/labs/cidon-prove",
-        "12ee2d62/labs/Countdown-prove", "12ee2d62/labs/Turnstile-specify", "792b7078/labs/two-locks-prove", "792b7078/labs/quiz"})
+        "12ee2d62/labs/Countdown-prove", "12ee2d62/labs/Turnstile-specify", "792b7078/labs/two-locks-prove", "792b7078/labs/quiz",
+        "832b2b9f/labs/quiz"})
     @Tag("sweep")
     void theReferenceOfAGeneratedLabGetsAllPoints(String name) throws Exception {
         Lab lab = Lab.read(Release.RESOURCES.resolve(name));
@@ -184,6 +185,23 @@ class ReleasedDataTest {
         assertResult("792b7078/" + sample, command, status, printed);
     }
 
+    @Tag("sweep")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            logs      | replay DIR                              | 0 | 8 traces: 8 ok
+            rejected  | replay DIR/lost-vote.ndjson             | 1 | DiskKeepsVote
+            rejected  | replay DIR/stale-read.ndjson            | 1 | ReadIsFresh
+            merged    | replay --merge DIR --merge-steps 50     | 3 | n2.ndjson:3
+            faults    | replay DIR/duplication.ndjson           | 1 | event     31
+            proofs    | prove DIR/Steps_proof.tla --kernel-only | 0 | Safe
+            proofs    | prove DIR/Citing_proof.tla              | 3 | Positive
+            questions | replay DIR/found.ndjson                 | 0 | ok, 15 events
+            """)
+    void aSampleOfTheTenthReleaseKeepsItsResult(String sample, String command, int status, String printed)
+            throws IOException {
+        assertResult("832b2b9f/" + sample, command, status, printed);
+    }
+
     private void assertResult(String sample, String command, int status, String printed) throws IOException {
         copy(sample);
         Map<String, String> before = Lab.texts(folder);
@@ -205,13 +223,8 @@ class ReleasedDataTest {
         assertThat(ModelExtras.mainOf(specs.resolve("manifest.json")).orElseThrow().conditional()).containsOnlyKeys("OneHolder");
     }
 
-    /** Copies a sample, whose files end in ".in" so that no other test takes them for the project's. */
     private void copy(String sample) throws IOException {
-        Path source = Release.RESOURCES.resolve(sample);
-        for (Path input : Release.files(source, ".in")) {
-            Path copy = folder.resolve(source.relativize(input).toString().replaceFirst("\\.in$", ""));
-            Files.copy(input, Files.createDirectories(copy.getParent()).resolve(copy.getFileName()));
-        }
+        Release.copy(sample, folder);
     }
 
     @Test

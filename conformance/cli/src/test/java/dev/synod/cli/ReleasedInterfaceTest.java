@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -102,6 +103,21 @@ class ReleasedInterfaceTest {
 
         assertThat(command).isNotEmpty();
         assertThat(missing).isEmpty();
+    }
+
+    @Tag("sweep")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            rejected/lost-vote.json  | replay INPUTS/rejected/lost-vote.ndjson
+            rejected/stale-read.json | replay INPUTS/rejected/stale-read.ndjson
+            merged.json              | replay --merge INPUTS/merged --merge-steps 50
+            proofs/Steps_proof.json  | prove INPUTS/proofs/Steps_proof.tla --kernel-only
+            proofs/Citing_proof.json | prove INPUTS/proofs/Citing_proof.tla
+            """)
+    void theKeysOfAStoredResultAreStillPrinted(String result, String command) throws IOException {
+        Release.copy("832b2b9f", folder);
+
+        assertThat(printedKeys(command + " --json")).containsAll(keys(Files.readString(folder.resolve(result))));
     }
 
     /** A command without {@code --json} only prepares the input of a later one. */

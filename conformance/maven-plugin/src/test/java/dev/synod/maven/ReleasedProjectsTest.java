@@ -35,6 +35,28 @@ class ReleasedProjectsTest {
                 .contains("Tests run: 2, Failures: 0, Errors: 0, Skipped: 0");
     }
 
+    @Test
+    void theStarterThatBindsCheckBesideTheAuditPassesAlsoWithAConditionalInvariant(@TempDir Path project)
+            throws Exception {
+        copy("832b2b9f/starter", project);
+
+        assertThat(RealMaven.build(project, "verify").passed())
+                .contains("Tests run: 9, Failures: 0, Errors: 0", "1 of 1 specification ok", "3 models: 3 ok");
+
+        copy("832b2b9f/conditional", project.resolve("specs/lock"));
+
+        assertThat(RealMaven.build(project, "test-compile", "synod:audit").passed())
+                .contains("not stated for every run: MutualExclusion");
+    }
+
+    @Test
+    void schedulesWithOneWayFaultsAndAHealthyPhaseKeepTheirResults(@TempDir Path project) throws Exception {
+        copy("832b2b9f/schedules", project);
+
+        assertThat(RealMaven.build(project, "test").passed())
+                .contains("Tests run: 4, Failures: 0, Errors: 0, Skipped: 0");
+    }
+
     /** The files of a sample end in ".in", so that no other test takes them for the project's. */
     private static void copy(String sample, Path project) throws IOException {
         Path source = SAMPLES.resolve(sample);

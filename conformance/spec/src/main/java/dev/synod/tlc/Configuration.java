@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The complete content of a TLC configuration, for tools that have to obey it. Unlike {@link ConfigFile} it passes over nothing:
+ * The complete content of a TLC configuration, for tools that have to obey it. Unlike {@code ConfigFile} it passes over nothing:
  * what it does not understand is an error with its line.
  *
  * @param file          the file, as errors call it

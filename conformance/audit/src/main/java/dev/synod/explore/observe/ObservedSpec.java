@@ -45,7 +45,7 @@ public final class ObservedSpec {
     private final StateTranslation translation;
     private final List<String> formulas;
 
-    /** Loads the module, or throws a {@link ResolutionException} if a formula is malformed. */
+    /** Loads the module, or throws a {@code ResolutionException} if a formula is malformed. */
     public ObservedSpec(ModuleSource module, Ensemble<?, ?> instance, List<String> formulas) {
         this.formulas = formulas;
         String definitions = IntStream.range(0, formulas.size()).mapToObj(i -> PREFIX + i + " ==\n" + formulas.get(i) + "\n")

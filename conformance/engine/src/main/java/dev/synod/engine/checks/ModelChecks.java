@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record ModelChecks(Configuration configuration, Formulas formulas, List<Finding> findings) {
-    /** Checks a request. The function returns the module with some overrides, and throws a {@link ResolutionException} if it cannot. */
+    /** Checks a request. The function returns the module with some overrides, and throws a {@code ResolutionException} if it cannot. */
     public static ModelChecks of(Function<Overrides, ResolvedSpec> resolver, ResolvedSpec plain, LoadRequest request) {
         List<Finding> found = new ArrayList<>();
         Configuration fitting = new Assignments(resolver, plain, request, found).fitting();

@@ -60,7 +60,7 @@ public final class ReachedStates implements VacuityAnalysis.Reached {
      * Goes on to the next state in which, or on a step from which, a test fails or has no value. Returns nothing at the end.
      *
      * @param model the model that the tests are formulas of, which may be another copy of the searched one
-     * @throws LimitException after the time
+     * @throws dev.synod.engine.value.LimitException after the time
      */
     public Optional<Found> next(Model model, List<Test> tests, Duration time) {
         Watch watch = space.steps.evaluator().watch();

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The trees of some predicates. Its methods return the index of the first predicate that is false, or -1.
- * If they throw an {@link EvalException}, the predicates must be evaluated as they are written.
+ * If they throw an {@code EvalException}, the predicates must be evaluated as they are written.
  */
 @NullMarked
 public final class PredicateForest extends Forest {
