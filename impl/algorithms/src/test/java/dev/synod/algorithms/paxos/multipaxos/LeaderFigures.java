@@ -4,6 +4,7 @@ import dev.synod.runtime.system.Chance;
 import java.util.LongSummaryStatistics;
 import java.util.function.ToLongBiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
 
 /** Prints the benchmarks page's figures for the policy "stable", in simulated ticks. The seeds count from 1. */
@@ -11,6 +12,7 @@ import org.jspecify.annotations.NullMarked;
 final class LeaderFigures {
     /** A run that shows this figure has stalled. */
     private static final long LIMIT = 1_000_000;
+    private static final int PATTERNS = 500;
 
     private LeaderFigures() {
     }
@@ -39,6 +41,16 @@ final class LeaderFigures {
                 return cluster.untilTheMajorityApplies(LIMIT);
             });
         }
+        printPauses(1);
+        // The policy was not tuned on these.
+        printPauses(10_001);
+    }
+
+    private static void printPauses(long firstSeed) {
+        LongSummaryStatistics pauses = LongStream.range(firstSeed, firstSeed + PATTERNS)
+                .map(seed -> OutsiderPattern.draw(seed).longestPause()).summaryStatistics();
+        System.out.printf("the longest pause under faulty outsiders: mean %.0f, at most %d, with %d seeds from %d%n",
+                pauses.getAverage(), pauses.getMax(), PATTERNS, firstSeed);
     }
 
     private static void print(String name, int size, int seeds, ToLongBiFunction<LinkedReplicas, Integer> scenario) {

@@ -80,6 +80,18 @@ final class LinkedReplicas {
         return replicas.stream().mapToInt(replica -> replica.state.applied()).max().orElseThrow();
     }
 
+    int longestLog(List<Integer> nodes) {
+        return nodes.stream().mapToInt(node -> replicas.get(node).state.applied()).max().orElseThrow();
+    }
+
+    /** From now on, restarts a node from its stable storage with a period. */
+    void restartEvery(int node, long ticks) {
+        after(ticks, () -> {
+            replicas.get(node).restart();
+            restartEvery(node, ticks);
+        });
+    }
+
     void run(long ticks) {
         until(() -> false, ticks);
     }
@@ -113,7 +125,7 @@ final class LinkedReplicas {
 
     private final class LinkedReplica extends MachineTurn<Replica> {
         private final int index;
-        private final Policy<Replica> policy;
+        private Policy<Replica> policy;
         private Replica state = Replica.INITIAL;
 
         LinkedReplica(int index) {
@@ -132,6 +144,12 @@ final class LinkedReplicas {
             }
         }
 
+        private void restart() {
+            perform(ensemble.machines().get(index).crashAction().orElseThrow().attempt(state));
+            policy = ensemble.policy("stable", index);
+            policy.start(this);
+        }
+
         private void receive(Letter letter) {
             List<Transition<Replica>> ways = ensemble.machines().get(index)
                     .receive(state, ensemble.nodes().get(letter.from()), letter.message());
@@ -143,7 +161,11 @@ final class LinkedReplicas {
 
         @Override
         protected void sleep(long ticks) {
+            Policy<Replica> sleeper = policy;
             after(ticks, () -> {
+                if (!sleeper.equals(policy)) {
+                    return;
+                }
                 if (busy && state.polls().isEmpty()) {
                     take("Propose", new Command("client", state.next() + 1, "op"));
                 }
