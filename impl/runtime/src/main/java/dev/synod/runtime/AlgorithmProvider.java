@@ -205,6 +205,14 @@ public interface AlgorithmProvider<S extends Record, M> {
         return Optional.empty();
     }
 
+    /**
+     * Returns the command that tests how long the policies' time-outs let the algorithm pause. The audit counts progress
+     * in steps and not in time, so it names this test among the checks that it has not run.
+     */
+    default Optional<String> timeoutTest() {
+        return Optional.empty();
+    }
+
     /** Returns a new policy with a given name, which is one of {@link #policies()}, for the node of a given machine. */
     default Policy<S> policy(String name, Machine<S, M> machine, Options options) {
         return new RandomPolicy<>(machine);

@@ -251,6 +251,11 @@ public final class Variant<S extends Record, M> implements AlgorithmProvider<S, 
     }
 
     @Override
+    public Optional<String> timeoutTest() {
+        return original.timeoutTest();
+    }
+
+    @Override
     public Policy<S> policy(String name, Machine<S, M> machine, Options options) {
         return original.policy(name, machine instanceof Elsewhere<S, M> other ? other.like : machine, options);
     }

@@ -29,12 +29,14 @@ import java.io.Closeable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -60,6 +62,8 @@ public class Audit {
     private final Map<String, AuditTotals> totals = new ConcurrentHashMap<>();
     private final Map<String, Findings> unfinished = new ConcurrentHashMap<>();
     private final Map<String, String> remarks = new ConcurrentHashMap<>();
+    /** The commands that test the time-outs of the audited algorithms. A basic audit leaves out all of progress. */
+    private final Set<String> timeoutTests = new ConcurrentSkipListSet<>();
     private boolean explored;
     private boolean brief;
     private boolean oneModel;
@@ -239,6 +243,9 @@ public class Audit {
     public Report run(AlgorithmProvider<?, ?> algorithm, int schedules, long seed, long steps, CheckListener listener,
             Consumer<String> progress) throws InterruptedException {
         Findings findings = begin(algorithm.name());
+        if (extent != Extent.BASIC) {
+            algorithm.timeoutTest().ifPresent(timeoutTests::add);
+        }
         return EndlessCode.watch(() -> {
             // The explorer's model is written for TLC first, and explored last.
             try (LoadedSpecs loaded = new LoadedSpecs()) {
@@ -425,7 +432,12 @@ public class Audit {
     public Optional<String> omissions() {
         Set<Omission> all = totals.values().stream().reduce(AuditTotals.NONE, AuditTotals::plus).omissions();
         String name = totals.size() == 1 ? totals.keySet().iterator().next() : "NAME";
-        return all.isEmpty() ? Optional.empty() : Optional.of("Not run: " + Omission.text(all, name));
+        List<String> groups = new ArrayList<>();
+        if (!all.isEmpty()) {
+            groups.add(Omission.text(all, name));
+        }
+        timeoutTests.forEach(command -> groups.add("the test of the time-outs (" + command + ")"));
+        return groups.isEmpty() ? Optional.empty() : Optional.of("Not run: " + String.join("; ", groups));
     }
 
     private Findings begin(String name) {

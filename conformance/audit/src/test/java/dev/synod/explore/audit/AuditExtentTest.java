@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,6 +112,21 @@ class AuditExtentTest {
         assertThat(verdicts(full)).contains("enabled steps: FAILED: code and specification differ")
                 .noneMatch(verdict -> verdict.startsWith("proof"));
         assertThat(String.join("\n", full.stories())).contains("SendSuccess");
+    }
+
+    @Test
+    void theLastLineNamesTheTestOfTheTimeOuts() throws Exception {
+        audit(Extent.FULL);
+        assertThat(lastLines).doesNotContain("time-outs");
+
+        audit(Extent.FULL, new Tally.Provider() {
+            @Override
+            public Optional<String> timeoutTest() {
+                return Optional.of("mvn test -Dtest=PauseTest");
+            }
+        });
+        assertThat(lastLines).endsWith("the test of the time-outs (mvn test -Dtest=PauseTest)");
+        assertThat(Algorithms.named("multi-paxos").timeoutTest()).get().asString().endsWith("StableLeaderTest");
     }
 
     private static <S extends Record, M> AlgorithmProvider<S, M> neverAnnouncing(AlgorithmProvider<S, M> synod) {

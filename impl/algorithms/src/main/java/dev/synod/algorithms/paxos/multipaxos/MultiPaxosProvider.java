@@ -114,6 +114,11 @@ public class MultiPaxosProvider implements AlgorithmProvider<Replica, Message> {
     }
 
     @Override
+    public Optional<String> timeoutTest() {
+        return Optional.of("mvn test -Psweep -pl impl/algorithms -Dtest=StableLeaderTest");
+    }
+
+    @Override
     public Policy<Replica> policy(String name, Machine<Replica, Message> machine, Options options) {
         return new StableLeader((MultiPaxos) machine, clients(options), commands(options),
                 options.integer("window", 1, MOST_CLIENTS), name.equals("restless"));

@@ -53,6 +53,8 @@ final class StableLeader implements Policy<Replica> {
     /** Doublings of a recovering node's pause, at most; and at most if a promise shows that the pause was long enough. */
     private static final int MOST_ATTEMPTS = 8;
     private static final int MOST_ANSWERED_ATTEMPTS = 4;
+    /** Elections of one candidate in a row for which a node waits anew. A duel on slow links takes a few. */
+    private static final int MOST_ELECTIONS = 4;
     /** Slots in the first page that is asked for. */
     private static final int AT_ONCE = 16;
     /** Proposals urged at once. */
@@ -81,6 +83,12 @@ final class StableLeader implements Policy<Replica> {
     private final LeaderTimeout timeout = new LeaderTimeout();
     /** The last ballot whose leader this node has heard. */
     private int followed = Integer.MIN_VALUE;
+    /** For each candidate, its elections since this node last heard a leader or stood itself. */
+    private final Map<NodeId, Integer> elections = new HashMap<>();
+    /** The nodes that have not been heard as leaders since they last stood. */
+    private final Set<NodeId> notLeading = new HashSet<>();
+    /** The beat in which this node began its last ballot. */
+    private int stoodAt;
     /** As leader: the slot that is being timed, since which beat, and how long the one before took. */
     private int timedSlot;
     private int timedSince;
@@ -170,8 +178,9 @@ final class StableLeader implements Policy<Replica> {
         } else if (message instanceof Prepare m) {
             // Who would like to lead does not lead yet: of two that outbid each other each waits longer and longer.
             highest = Math.max(highest, m.bal());
-            if (m.bal() == turn.state().maxBal()) {
+            if (m.bal() == turn.state().maxBal() && yieldsTo(machine.owner(m.bal()))) {
                 waitAnew(turn);
+                hurryIfItFailedBefore(machine.owner(m.bal()));
             }
             know(m.from() - 1, machine.owner(m.bal()));
         } else if (message instanceof Nack m) {
@@ -183,6 +192,19 @@ final class StableLeader implements Policy<Replica> {
             if (isLeaderless(turn.state()) && timeout.resetFor(m.node())) {
                 waitAnew(turn);
             }
+        }
+    }
+
+    /** Returns whether to wait for one more election of a candidate. One that keeps failing must not hold up the others. */
+    private boolean yieldsTo(NodeId candidate) {
+        return elections.merge(candidate, 1, Integer::sum) <= MOST_ELECTIONS;
+    }
+
+    /** Halves the wait for a candidate that did not win last time, while the links are quick: it is probably deaf. */
+    private void hurryIfItFailedBefore(NodeId candidate) {
+        boolean failedBefore = !candidate.equals(machine.self()) && !notLeading.add(candidate);
+        if (failedBefore && timeout.beats() == LeaderTimeout.SHORTEST) {
+            patience /= 2;
         }
     }
 
@@ -215,6 +237,7 @@ final class StableLeader implements Policy<Replica> {
         }
         urgent = 0;
         roundTrip = silence;
+        timeout.elected(beats - stoodAt);
         timedSlot = turn.state().next();
         timedSince = beats;
         silence = 0;
@@ -226,6 +249,8 @@ final class StableLeader implements Policy<Replica> {
         highest = Math.max(highest, bal);
         if (bal == turn.state().maxBal()) {
             followed = bal;
+            notLeading.remove(machine.owner(bal));
+            elections.clear();
             waitAnew(turn);
         }
     }
@@ -271,7 +296,7 @@ final class StableLeader implements Policy<Replica> {
 
     private void recover(Turn<Replica> turn) {
         if (!turn.take("BecomeLeader") && --rest <= 0 && turn.state().applied() >= overdue) {
-            turn.takeFirst("Prepare", t -> ballot(t.arguments()) > highest);
+            prepare(turn, false);
             attempts = Math.min(attempts + 1, MOST_ATTEMPTS);
             rest = turn.chance().between(LeaderTimeout.SHORTEST, LeaderTimeout.SHORTEST << attempts);
         }
@@ -296,7 +321,7 @@ final class StableLeader implements Policy<Replica> {
                 silence++;
                 if (silence > patience && turn.state().status() == Status.CANDIDATE) {
                     timeout.expired(0);
-                    turn.takeFirst("Prepare", t -> ballot(t.arguments()) > highest);
+                    prepare(turn, false);
                     waitAnew(turn);
                 }
             }
@@ -352,9 +377,16 @@ final class StableLeader implements Policy<Replica> {
     }
 
     private void startBallot(Turn<Replica> turn) {
+        elections.clear();
         boolean careless = restless && turn.chance().oneIn(4);
-        turn.takeFirst("Prepare", t -> careless || ballot(t.arguments()) > highest);
+        prepare(turn, careless);
         waitAnew(turn);
+    }
+
+    private void prepare(Turn<Replica> turn, boolean careless) {
+        if (turn.takeFirst("Prepare", t -> careless || ballot(t.arguments()) > highest)) {
+            stoodAt = beats;
+        }
     }
 
     private static int ballot(List<Object> arguments) {

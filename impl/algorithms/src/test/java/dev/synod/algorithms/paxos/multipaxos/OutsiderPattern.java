@@ -58,6 +58,20 @@ record OutsiderPattern(long seed, int size, Map<Integer, Outsider> outsiders) {
         LinkedReplicas cluster = new LinkedReplicas(size, seed);
         cluster.run(400);
         impose(cluster);
+        return longestPause(cluster);
+    }
+
+    /** Returns the same after a period in which all links were slow, so that the healthy nodes have long time-outs. */
+    long longestPauseAfterASlowPeriod() {
+        LinkedReplicas cluster = new LinkedReplicas(size, seed);
+        int delay = new Chance(seed).split("slow period").between(30, 200);
+        cluster.delay(delay, delay);
+        cluster.run(6_000);
+        impose(cluster);
+        return longestPause(cluster);
+    }
+
+    private long longestPause(LinkedReplicas cluster) {
         List<Integer> healthy = IntStream.range(0, size).filter(node -> !outsiders.containsKey(node)).boxed().toList();
         long end = cluster.now() + LENGTH;
         long longest = 0;

@@ -2,10 +2,12 @@ package dev.synod.algorithms.paxos.multipaxos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.algorithms.paxos.multipaxos.OutsiderPattern.Links;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.system.Chance;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,6 +109,24 @@ class StableLeaderTest {
             LeaderFigures.flap(cluster, patterns);
             return cluster.untilTheMajorityApplies(30_000);
         });
+    }
+
+    /** The seeds from 91 to 116 draw several deaf nodes that restart. */
+    @Test
+    void noOutsiderStopsAHealthyMajorityForTenSeconds() {
+        long first = Long.getLong("synod.seed", 1);
+        LongStream.concat(LongStream.rangeClosed(91, 116), LongStream.range(first, first + 40))
+                .mapToObj(OutsiderPattern::draw)
+                .forEach(pattern -> assertThat(pattern.longestPause()).as("%s", pattern).isLessThan(2_000));
+    }
+
+    /** With these time-outs, each ballot of the outsider comes before a healthy node would stand. */
+    @Test
+    void aDeafNodeThatRestartsDoesNotKeepNodesWithLongTimeOutsWaiting() {
+        OutsiderPattern pattern = OutsiderPattern.draw(252);
+
+        assertThat(pattern.outsiders().values()).anyMatch(node -> node.links() == Links.DEAF && node.restart() > 0);
+        assertThat(pattern.longestPauseAfterASlowPeriod()).isLessThan(2_000);
     }
 
     @ParameterizedTest
