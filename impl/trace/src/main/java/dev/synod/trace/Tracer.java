@@ -343,6 +343,11 @@ public final class Tracer implements Closeable {
         return trace == null ? off : new Step(trace, name);
     }
 
+    /** Returns a step whose methods do nothing, for a part of the program whose steps must not count. */
+    public Step ignoredStep() {
+        return off;
+    }
+
     /** Begins a stuttering step: it changes nothing, and what it logs is compared with the current state. */
     public Step stutter() {
         return step(STUTTER);

@@ -3,15 +3,11 @@ package dev.synod.junit.simulation;
 import dev.synod.junit.simulation.Schedule.Event;
 import dev.synod.junit.simulation.Schedule.Kind;
 import dev.synod.runtime.system.Chance;
-import dev.synod.trace.Printable;
-import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -21,48 +17,62 @@ final class HealthyPhase {
     private static final int ROUNDS = 30;
     /** The second half of the rounds is so much slower, because requests may keep interrupting each other. */
     private static final int SLOWDOWN = 4;
-    private static final int LONGEST_TEXT = 200;
+    /** In real time, a wait shows nothing if a busy machine has taken more than one part in so many of it. */
+    private static final int BEARABLE_LOSS = 10;
+    private static final int MOST_WAITS = 4;
 
-    private record Step(long time, String action, Map<String, Value> arguments) {
-        @Override
-        public String toString() {
-            return "logged " + new TraceEvent(1, TraceEvent.NOBODY, null, action, arguments, Map.of()).describe()
-                    + " at " + time;
-        }
-    }
-
-    private record Send(long time, String to, @Nullable Object message) {
-        @Override
-        public String toString() {
-            return "sent to " + to + " at " + time + ": " + Printable.line(String.valueOf(message), LONGEST_TEXT);
-        }
-    }
-
+    private final Setup<?> setup;
     private final Event healthy;
+    private final Outsiders outsiders;
+    private final Chance chance;
     private final List<String> waiting;
     private final List<String> missingSteps;
     private final Runnable onProgress;
     /** For each command, whether it was first requested in this phase. An old one may run again after a restart. */
     private final Map<Value, Boolean> isNew = new HashMap<>();
-    private final Map<String, Step> lastSteps = new HashMap<>();
-    private final Map<String, Send> lastSends = new HashMap<>();
     private int earlierRequests = Integer.MAX_VALUE;
     private boolean usesNumbers;
+    private long deadline;
+    private int waits;
+    /** The time that the machine had taken when the present wait began. */
+    private long lostBefore;
+    private boolean wasDisturbed;
 
-    HealthyPhase(Event healthy, ProgressOptions options, Runnable onProgress) {
+    HealthyPhase(Setup<?> setup, Schedule schedule, Event healthy, Runnable onProgress) {
+        this.setup = setup;
         this.onProgress = onProgress;
         this.healthy = healthy;
-        this.waiting = new ArrayList<>(options.executors(healthy.names()));
-        this.missingSteps = new ArrayList<>(options.awaited());
+        this.outsiders = new Outsiders(setup.nodes(), schedule, healthy, setup.progress().hasErraticOutsiders(),
+                setup.restarts());
+        this.chance = new Chance(schedule.seed()).split("(requests)");
+        this.waiting = new ArrayList<>(setup.progress().executors(healthy.names()));
+        this.missingSteps = new ArrayList<>(setup.progress().awaited());
+        this.deadline = healthy.time() + healthy.duration();
     }
 
-    /** Starts the phase after so many requests, and returns its own requests. */
-    List<Event> begin(int requests, Chance chance) {
+    long start() {
+        return healthy.time();
+    }
+
+    /** Starts the phase after so many requests, and returns the events of its first wait. */
+    List<Event> begin(long now, int requests, long lost) {
         earlierRequests = requests;
+        return waitFrom(now, lost);
+    }
+
+    /**
+     * Starts a wait for progress, and returns its requests and the restarts of outsiders.
+     *
+     * @param lost the time that a busy machine has taken from the run so far
+     */
+    List<Event> waitFrom(long now, long lost) {
+        waits++;
+        lostBefore = lost;
+        deadline = now + healthy.duration();
         List<Event> events = new ArrayList<>();
         int pauses = healthy.names().size() * ROUNDS / 2 * (1 + SLOWDOWN);
         long pause = Math.max(1, healthy.duration() / (pauses + SLOWDOWN));
-        long time = healthy.time();
+        long time = now;
         for (int round = 0; round < ROUNDS; round++) {
             // In a fixed order, an adapter that turns every second request into a read might give a leader only reads.
             for (String node : chance.shuffled(healthy.names())) {
@@ -70,12 +80,24 @@ final class HealthyPhase {
                 events.add(new Event(Kind.REQUEST, List.of(node), time, 0));
             }
         }
+        events.addAll(outsiders.crashes(now));
         return events;
     }
 
     /** Returns whether a run must go on at a time, to wait for progress. */
     boolean waitsAt(long time) {
-        return !hasProgressed() && time < healthy.time() + healthy.duration();
+        return !hasProgressed() && time < deadline;
+    }
+
+    /** Returns whether the wait that has ended is to be repeated, given the time that the machine has taken so far. */
+    boolean deservesAnotherWait(long lost) {
+        wasDisturbed = (lost - lostBefore) * BEARABLE_LOSS > healthy.duration();
+        return !hasProgressed() && wasDisturbed && waits < MOST_WAITS;
+    }
+
+    /** Returns the latency of a message in this phase, given the one that the fault plan has drawn. */
+    long delay(String from, String to, long planned, Chance ofMessage) {
+        return setup.progress().delay(planned, ofMessage) + outsiders.slowness(from, to);
     }
 
     private boolean hasProgressed() {
@@ -83,24 +105,18 @@ final class HealthyPhase {
     }
 
     /** Notes a step of a node, in this phase or before it. */
-    void logged(String node, long time, String action, Map<String, Value> arguments) {
-        lastSteps.put(node, new Step(time, action, arguments));
-        Value command = arguments.get("c");
-        // A step may name its action with the instance that it comes from.
-        String name = action.substring(action.lastIndexOf('!') + 1);
+    void logged(StepHistory.Step step) {
+        Value command = step.arguments().get("c");
+        String name = step.name();
         if (command != null && name.equals("Request")) {
-            isNew.putIfAbsent(command, time > healthy.time());
+            isNew.putIfAbsent(command, step.time() > healthy.time());
         } else if (command != null && name.equals("Execute")) {
-            executed(node, isNew.getOrDefault(command, false));
+            executed(step.node(), isNew.getOrDefault(command, false));
         }
-        boolean isHealthy = time > healthy.time() && healthy.names().contains(node);
-        if (isHealthy && missingSteps.removeAll(List.of(action, name)) && hasProgressed()) {
+        boolean isHealthy = step.time() > healthy.time() && healthy.names().contains(step.node());
+        if (isHealthy && missingSteps.removeAll(List.of(step.action(), name)) && hasProgressed()) {
             onProgress.run();
         }
-    }
-
-    void sent(String node, long time, String to, @Nullable Object message) {
-        lastSends.put(node, new Send(time, to, message));
     }
 
     /** Notes that a node has executed the request with a number. */
@@ -115,36 +131,36 @@ final class HealthyPhase {
         }
     }
 
-    /** Returns the diagnostic of a finished run with so many requests in all; null if it has made progress. */
-    @Nullable String stall(List<String> nodes, Schedule schedule, int requests) {
+    /** Returns the stall of a finished run with so many requests in all; null if it has made progress. */
+    Run.@Nullable Stall stall(StepHistory history, int requests) {
         if (hasProgressed()) {
             return null;
         }
         List<String> lines = new ArrayList<>();
-        String others = schedule.events().stream().filter(event -> event.time() >= healthy.time())
-                .map(HealthyPhase::condition).collect(Collectors.joining());
-        lines.add("  healthy   " + String.join(", ", healthy.names()) + " since " + healthy.time() + " ms" + others);
+        lines.add("  healthy   " + String.join(", ", healthy.names()) + " since " + healthy.time() + " ms"
+                + outsiders.describe());
         String missing = waiting.isEmpty() ? "no healthy node logged " + String.join(" or ", missingSteps) + " for"
                 : String.join(", ", waiting) + " executed none of";
         lines.add("  waiting   " + missing + " the " + (requests - earlierRequests) + " requests of the next "
-                + healthy.duration() + " ms");
-        for (String node : nodes) {
-            String label = node.equals(nodes.get(0)) ? "  last      " : "            ";
-            lines.add(label + node + " " + Objects.toString(lastSteps.get(node), "logged nothing"));
-            lines.add("            " + node + " " + Objects.toString(lastSends.get(node), "sent nothing"));
-        }
+                + waits * healthy.duration() + " ms");
+        addRows("stuck", history.unapplied(waiting, setup.firstSlot()), lines);
+        List<String> stuck = waiting.isEmpty() ? healthy.names() : waiting;
+        addRows("last", setup.nodes().stream().flatMap(node -> history.last(node, stuck.contains(node)).stream())
+                .toList(), lines);
         if (!usesNumbers && !isNew.containsValue(true)) {
             lines.add("  note      progress is seen only if the adapter logs Request(c) with a new command c and "
                     + "Execute(a, c), or calls Host.executed");
         }
-        return String.join("\n", lines);
+        if (wasDisturbed) {
+            lines.add("  because   the machine took more than a tenth of each of " + waits + " waits from the run. "
+                    + "Raise the patience, or run fewer tests at once");
+        }
+        return new Run.Stall(String.join("\n", lines), !wasDisturbed);
     }
 
-    private static String condition(Event event) {
-        LastingEvent lasting = event.lasting();
-        if (lasting == LastingEvent.DEAF || lasting == LastingEvent.MUTE) {
-            return "; " + event.names().get(0) + " is " + lasting.word();
+    private static void addRows(String label, List<String> rows, List<String> lines) {
+        for (int i = 0; i < rows.size(); i++) {
+            lines.add("  %-10s%s".formatted(i == 0 ? label : "", rows.get(i)));
         }
-        return event.kind() == Kind.CRASH ? "; " + event.names().get(0) + " is down" : "";
     }
 }

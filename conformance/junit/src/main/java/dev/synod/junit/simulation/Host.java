@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What the simulator provides to one node. Using it from another thread fails the run.
+ * What the simulator provides to one node. In virtual time, using it from another thread fails the run. In
+ * {@linkplain SimulationTest#realTime real time}, any thread may use it.
  *
  * @param <M> the messages
  */
@@ -33,7 +34,7 @@ public interface Host<M> extends Executor {
     /** Runs a task after a delay of at least one millisecond, unless the node crashes first. */
     void schedule(Runnable task, long delay, TimeUnit unit);
 
-    /** Returns the virtual clock, which starts at 2000-01-01T00:00:00Z. */
+    /** Returns the run's clock, which starts at 2000-01-01T00:00:00Z. */
     Clock clock();
 
     /** Returns the node's seeded generator. */
@@ -47,5 +48,14 @@ public interface Host<M> extends Executor {
      * if the adapter does not log the steps {@code Request} and {@code Execute}.
      */
     default void executed(int request) {
+    }
+
+    /**
+     * Returns a host that works until this life of the node ends in a crash, on whichever thread it is used. Call it in
+     * {@link SimulatedNode#start}. It is for real time, and for code that keeps threads across restarts or shares them
+     * among nodes: the host itself goes by the life in which the calling thread was started.
+     */
+    default Host<M> currentLife() {
+        return this;
     }
 }

@@ -6,7 +6,9 @@ import dev.synod.runtime.simulation.Ticks;
 import dev.synod.runtime.system.Chance;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +18,12 @@ import org.jspecify.annotations.Nullable;
 public final class ProgressOptions {
     /** A majority, whose messages take at most 10 ms, and a patience of 15 times the run's duration. */
     public static final ProgressOptions DEFAULT =
-            new ProgressOptions(0, null, 0, List.of(), List.of(), false, List.of());
+            new ProgressOptions(0, null, 0, List.of(), List.of(), Set.of(), List.of());
 
     private static final int DURATIONS = 15;
     private static final int LONGEST_LATENCY = 10;
+
+    private enum OutsiderOption { SILENT, ERRATIC }
 
     // Zero and null stand for the defaults, which depend on the test.
     private final long patience;
@@ -27,30 +31,30 @@ public final class ProgressOptions {
     private final int quorum;
     private final List<String> alwaysHealthy;
     private final List<String> witnesses;
-    private final boolean silentOutsiders;
+    private final Set<OutsiderOption> outsiders;
     private final List<String> awaited;
 
     private ProgressOptions(long patience, @Nullable Ticks latency, int quorum, List<String> alwaysHealthy,
-            List<String> witnesses, boolean silentOutsiders, List<String> awaited) {
+            List<String> witnesses, Set<OutsiderOption> outsiders, List<String> awaited) {
         this.patience = patience;
         this.latency = latency;
         this.quorum = quorum;
         this.alwaysHealthy = alwaysHealthy;
         this.witnesses = witnesses;
-        this.silentOutsiders = silentOutsiders;
+        this.outsiders = outsiders;
         this.awaited = awaited;
     }
 
     /** Sets how long a run waits after the faults before it fails. Its new requests are spread over that time. */
     public ProgressOptions patience(Duration time) {
         long wait = Schedule.milliseconds(time);
-        return new ProgressOptions(wait, latency, quorum, alwaysHealthy, witnesses, silentOutsiders, awaited);
+        return new ProgressOptions(wait, latency, quorum, alwaysHealthy, witnesses, outsiders, awaited);
     }
 
     /** Sets how long messages take after the faults. */
     public ProgressOptions latency(Duration least, Duration most) {
         Ticks range = new Ticks((int) Schedule.milliseconds(least), (int) Schedule.milliseconds(most));
-        return new ProgressOptions(patience, range, quorum, alwaysHealthy, witnesses, silentOutsiders, awaited);
+        return new ProgressOptions(patience, range, quorum, alwaysHealthy, witnesses, outsiders, awaited);
     }
 
     /** Sets how many nodes are drawn to be healthy. */
@@ -58,7 +62,7 @@ public final class ProgressOptions {
         if (size < 1) {
             throw new IllegalArgumentException("Expected a quorum of at least one node; found " + size + ".");
         }
-        return new ProgressOptions(patience, latency, size, alwaysHealthy, witnesses, silentOutsiders, awaited);
+        return new ProgressOptions(patience, latency, size, alwaysHealthy, witnesses, outsiders, awaited);
     }
 
     /**
@@ -66,12 +70,12 @@ public final class ProgressOptions {
      * constant {@code Learner} are so in any case.
      */
     public ProgressOptions alwaysHealthy(String... nodes) {
-        return new ProgressOptions(patience, latency, quorum, List.of(nodes), witnesses, silentOutsiders, awaited);
+        return new ProgressOptions(patience, latency, quorum, List.of(nodes), witnesses, outsiders, awaited);
     }
 
     /** Names nodes that have no state machine, and so need not execute anything. */
     public ProgressOptions witnesses(String... nodes) {
-        return new ProgressOptions(patience, latency, quorum, alwaysHealthy, List.of(nodes), silentOutsiders, awaited);
+        return new ProgressOptions(patience, latency, quorum, alwaysHealthy, List.of(nodes), outsiders, awaited);
     }
 
     /**
@@ -79,7 +83,25 @@ public final class ProgressOptions {
      * hears nobody stays in office, as in Raft without a check of the quorum.
      */
     public ProgressOptions silentOutsiders() {
-        return new ProgressOptions(patience, latency, quorum, alwaysHealthy, witnesses, true, awaited);
+        return with(OutsiderOption.SILENT);
+    }
+
+    /**
+     * Lets a node outside the quorum also be slow, or keep restarting, with delays and periods from 100 ms to 3.2 s. It
+     * may restart while it is deaf or mute, as under a supervisor that restarts what does not answer.
+     */
+    public ProgressOptions erraticOutsiders() {
+        return with(OutsiderOption.ERRATIC);
+    }
+
+    private ProgressOptions with(OutsiderOption option) {
+        Set<OutsiderOption> more = EnumSet.of(option);
+        more.addAll(outsiders);
+        return new ProgressOptions(patience, latency, quorum, alwaysHealthy, witnesses, more, awaited);
+    }
+
+    boolean hasErraticOutsiders() {
+        return outsiders.contains(OutsiderOption.ERRATIC);
     }
 
     /**
@@ -88,7 +110,7 @@ public final class ProgressOptions {
      */
     public ProgressOptions awaiting(String... actions) {
         List<String> steps = Stream.of(actions).distinct().toList();
-        return new ProgressOptions(patience, latency, quorum, alwaysHealthy, witnesses, silentOutsiders, steps);
+        return new ProgressOptions(patience, latency, quorum, alwaysHealthy, witnesses, outsiders, steps);
     }
 
     List<String> awaited() {
@@ -102,7 +124,7 @@ public final class ProgressOptions {
             throw new IllegalArgumentException("The options name " + named + ", but the nodes are " + nodes + ".");
         }
         List<String> always = Stream.concat(alwaysHealthy.stream(), learners.stream()).toList();
-        return new ProgressOptions(patience, latency, quorum, always, witnesses, silentOutsiders, awaited);
+        return new ProgressOptions(patience, latency, quorum, always, witnesses, outsiders, awaited);
     }
 
     /** Returns the healthy nodes that must execute a request. */
@@ -139,13 +161,17 @@ public final class ProgressOptions {
         events.add(Event.of(LastingEvent.HEALTHY, healthy, time, wait));
         for (int i = 0; i < others.size(); i++) {
             List<String> node = List.of(others.get(i));
+            if (i >= stops && hasErraticOutsiders() && chance.oneIn(3)) {
+                // Without an event, Outsiders makes it slow, or lets it restart.
+                continue;
+            }
             if (i < stops || chance.oneIn(3)) {
                 events.add(new Event(Kind.CRASH, node, time, wait));
             } else {
                 events.add(Event.of(chance.oneIn(2) ? LastingEvent.DEAF : LastingEvent.MUTE, node, time, wait));
             }
         }
-        return silentOutsiders ? silenced(events, time) : events;
+        return outsiders.contains(OutsiderOption.SILENT) ? silenced(events, time) : events;
     }
 
     /** Returns events in which each node that becomes deaf from a time on is mute for as long. */

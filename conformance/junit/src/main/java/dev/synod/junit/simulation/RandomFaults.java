@@ -12,6 +12,7 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes down the runtime's draws of a fault plan as events of a schedule, which can be shrunk. A tick is a millisecond.
@@ -21,11 +22,13 @@ import org.jspecify.annotations.NullMarked;
  * @param sendCrash   the probability that a node crashes directly after a send
  * @param start       the time before which nothing is drawn
  * @param end         the time after which nothing is drawn
+ * @param mortal      if nodes never come back, the only ones that may crash; otherwise null
  */
 @NullMarked
-record RandomFaults(FaultDraws draws, double requestRate, int lateness, double sendCrash, Chance chance, long start, long end) {
+record RandomFaults(FaultDraws draws, double requestRate, int lateness, double sendCrash, Chance chance, long start, long end,
+        @Nullable List<String> mortal) {
     static RandomFaults none() {
-        return new RandomFaults(new FaultDraws(FaultPlan.NONE), 0, 0, 0, new Chance(0), 0, 0);
+        return new RandomFaults(new FaultDraws(FaultPlan.NONE), 0, 0, 0, new Chance(0), 0, 0, null);
     }
 
     /** Returns the crashes, partitions and requests. Only some of the nodes may stop for ever. */
@@ -35,7 +38,9 @@ record RandomFaults(FaultDraws draws, double requestRate, int lateness, double s
         int[] stops = start == 0 && end > 0 ? draws.stops(mayStop.size(), (int) Math.min(end, Integer.MAX_VALUE - 1), chance) : null;
         for (int i = 0; i < nodes.size(); i++) {
             List<String> node = List.of(nodes.get(i));
-            repeat(events, () -> draws.untilCrash(chance), time -> new Event(Kind.CRASH, node, time, draws.downtime(chance)));
+            if (mayCrash(nodes.get(i))) {
+                repeat(events, () -> draws.untilCrash(chance), time -> new Event(Kind.CRASH, node, time, downtime()));
+            }
             repeat(events, () -> requestRate > 0 ? chance.waiting(nodes.size() / requestRate) : FaultDraws.NEVER,
                     time -> new Event(Kind.REQUEST, node, time, 0));
             int stop = stops == null || !mayStop.containsAll(node) ? FaultDraws.NEVER : stops[mayStop.indexOf(nodes.get(i))];
@@ -49,6 +54,14 @@ record RandomFaults(FaultDraws draws, double requestRate, int lateness, double s
                     draws.healing(chance));
         });
         return events;
+    }
+
+    private boolean mayCrash(String node) {
+        return mortal == null || mortal.contains(node);
+    }
+
+    private long downtime() {
+        return mortal == null ? draws.downtime(chance) : end;
     }
 
     private void repeat(List<Event> events, LongSupplier pause, LongFunction<Event> at) {
@@ -86,7 +99,7 @@ record RandomFaults(FaultDraws draws, double requestRate, int lateness, double s
 
     /** Returns the crash of a node that has just sent a message, if there is one. */
     Optional<Event> afterSend(String node, long time) {
-        return time >= start && time <= end && chance.happens(sendCrash)
-                ? Optional.of(new Event(Kind.CRASH, List.of(node), time, draws.downtime(chance))) : Optional.empty();
+        return time >= start && time <= end && mayCrash(node) && chance.happens(sendCrash)
+                ? Optional.of(new Event(Kind.CRASH, List.of(node), time, downtime())) : Optional.empty();
     }
 }

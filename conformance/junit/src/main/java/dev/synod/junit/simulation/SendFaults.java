@@ -4,6 +4,7 @@ import dev.synod.junit.simulation.Schedule.Event;
 import dev.synod.junit.simulation.Schedule.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The faults that a send brings about, as a schedule gives them or as they are drawn. They are keyed by the link or the
  * sender and by the time, so that removing one fault moves as little else as possible.
+ *
+ * <p>In real time a send hardly ever falls into a given millisecond. There, the number of a given fault counts the
+ * sends from its time on, and a fault without a number concerns the first.
  */
 @NullMarked
 final class SendFaults {
@@ -22,10 +26,23 @@ final class SendFaults {
     private final RandomFaults random;
     private final List<Event> happened;
     private final Map<Sends, List<Event>> planned = new HashMap<>();
+    private final boolean realTime;
+    private final List<Pending> pending = new ArrayList<>();
     private final Map<Sends, Integer> counts = new HashMap<>();
 
-    /** Takes the list to which it adds the faults that happen. */
-    SendFaults(RandomFaults random, List<Event> happened) {
+    /** A given fault in real time, with the sends of its link or node since its time. */
+    private static final class Pending {
+        private final Event fault;
+        private int sends;
+
+        Pending(Event fault) {
+            this.fault = fault;
+        }
+    }
+
+    /** Takes, among others, the list to which it adds the faults that happen. */
+    SendFaults(RandomFaults random, List<Event> happened, boolean realTime) {
+        this.realTime = realTime;
         this.random = random;
         this.happened = happened;
     }
@@ -36,6 +53,10 @@ final class SendFaults {
     }
 
     void plan(Event event) {
+        if (realTime) {
+            pending.add(new Pending(event));
+            return;
+        }
         planned.computeIfAbsent(new Sends(event.names(), event.time()), key -> new ArrayList<>()).add(event);
     }
 
@@ -49,8 +70,16 @@ final class SendFaults {
                     .filter(fault -> fault.kind() != Kind.DELAY || fault.duration() != usualDelay)
                     .forEach(fault -> faults.add(fault.forSend(number)));
         }
-        faults.stream().filter(fault -> fault.send() > 0 || number == 1).forEach(happened::add);
+        faults.stream().filter(fault -> realTime || fault.send() > 0 || number == 1).forEach(happened::add);
         return faults;
+    }
+
+    /** Counts a message that is to arrive at once, and returns the delay that a schedule needs for that. */
+    List<Event> hurried(List<String> link, long time) {
+        int number = counts.merge(new Sends(link, time), 1, Integer::sum);
+        Event delay = new Event(Kind.DELAY, link, time, 1).forSend(number);
+        happened.add(delay);
+        return List.of(delay);
     }
 
     /** Counts a send of a node, and returns the crash that follows it. */
@@ -64,8 +93,25 @@ final class SendFaults {
     }
 
     private List<Event> given(Sends sends, int number) {
+        if (realTime) {
+            return due(sends);
+        }
         return planned.getOrDefault(sends, List.of()).stream()
                 .filter(fault -> fault.send() == 0 || fault.send() == number).toList();
+    }
+
+    private List<Event> due(Sends sends) {
+        List<Event> due = new ArrayList<>();
+        for (Iterator<Pending> faults = pending.iterator(); faults.hasNext();) {
+            Pending next = faults.next();
+            if (next.fault.time() > sends.time()) {
+                break;
+            } else if (next.fault.names().equals(sends.nodes()) && ++next.sends >= next.fault.send()) {
+                due.add(next.fault);
+                faults.remove();
+            }
+        }
+        return due;
     }
 
     /** Returns an event without the number of its message, if that was the only one on its link at its time. */

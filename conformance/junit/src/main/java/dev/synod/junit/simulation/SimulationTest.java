@@ -1,22 +1,10 @@
 package dev.synod.junit.simulation;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.synod.files.OutputFile;
-import dev.synod.junit.TraceReplay;
+import dev.synod.junit.simulation.RunJudge.Judged;
 import dev.synod.junit.simulation.Schedule.Event;
-import dev.synod.junit.simulation.Simulator.Run;
-import dev.synod.junit.support.FailureFrames;
 import dev.synod.junit.support.SpecPaths;
-import dev.synod.replay.ReplayListener;
 import dev.synod.replay.Replayer;
-import dev.synod.replay.result.Attempt;
 import dev.synod.replay.result.Coverage;
-import dev.synod.replay.result.ReplayResult;
-import dev.synod.replay.result.Verdict;
-import dev.synod.replay.run.OptionNames;
-import dev.synod.replay.validated.TraceText;
-import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.runtime.simulation.FaultDraws;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.system.Chance;
@@ -29,14 +17,11 @@ import dev.synod.trace.Value;
 import dev.synod.trace.reader.TraceReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -52,14 +37,14 @@ import org.opentest4j.AssertionFailedError;
  */
 @NullMarked
 public final class SimulationTest<M> implements AutoCloseable {
-    private static final String TRACE = "run.ndjson";
-    private static final int MAX_SHRINKS = 500;
+    /** Long enough for an election with time-outs of up to about 200 ms, and for a command after it. */
+    private static final Duration TYPICAL_ISOLATION = Duration.ofMillis(900);
 
     private final Replayer replayer;
     private final Tracer.Description description;
     private final List<String> nodes;
     private final Function<Host<M>, ? extends SimulatedNode<M>> factory;
-    private final Set<String> printedWarnings = new HashSet<>();
+    private final RunJudge judge;
     private FaultDraws faults = new FaultDraws(FaultPlan.NONE);
     private NetworkKind network = NetworkKind.LOSSY;
     private long duration = 10_000;
@@ -68,15 +53,23 @@ public final class SimulationTest<M> implements AutoCloseable {
     private double sendCrash;
     private OneWayFaults oneWay = OneWayFaults.NONE;
     private @Nullable ProgressOptions progress;
+    private long isolation;
+    /** Whether the isolation comes from the preset, and so goes with a fault plan that has no partitions. */
+    private boolean isolationIsTypical;
+    private boolean restarts = true;
+    private boolean realTime;
     private boolean steered;
+    private @Nullable Map<String, Value> constants;
     private Set<String> unseen = Set.of();
+    /** The header of the last trace that has passed. */
+    private @Nullable TraceHeader validatedHeader;
 
     /**
      * What a search has done.
      *
      * @param runs     the number of runs, including the failing one
      * @param steps    the number of validated steps
-     * @param coverage the branches of the specification that passing runs took; null if none passed
+     * @param coverage the branches of the specification that passing runs took while there were faults; null if none passed
      */
     public record Result(long seed, int runs, long steps, @Nullable Coverage coverage, Optional<Finding> finding) {
         @Override
@@ -87,15 +80,13 @@ public final class SimulationTest<M> implements AutoCloseable {
         }
     }
 
-    private record Judged(ReplayResult replay, @Nullable Finding finding) {
-    }
-
     private SimulationTest(Replayer replayer, Tracer.Description description, List<String> nodes,
             Function<Host<M>, ? extends SimulatedNode<M>> factory) {
         if (nodes.isEmpty() || Set.copyOf(nodes).size() < nodes.size() || !nodes.stream().allMatch(name -> name.matches("[^\\s(),]+"))) {
             throw new IllegalArgumentException("Nodes need distinct names without spaces, commas or parentheses; found " + nodes + ".");
         }
         this.replayer = replayer.withCoverage();
+        this.judge = new RunJudge(this.replayer);
         this.description = description;
         this.nodes = List.copyOf(nodes);
         this.factory = factory;
@@ -128,6 +119,9 @@ public final class SimulationTest<M> implements AutoCloseable {
             throw new IllegalArgumentException("Expected no traitors and at most " + nodes.size() + " stops; found " + plan + ".");
         }
         faults = new FaultDraws(plan);
+        if (isolationIsTypical && plan.partition() == 0) {
+            isolation = 0;
+        }
         return this;
     }
 
@@ -158,12 +152,51 @@ public final class SimulationTest<M> implements AutoCloseable {
     }
 
     /**
-     * Sets {@link #faults}, {@link #crashAfterSend}, {@link #lateDuplicates} and {@link #cutsAndHolds} to values that suit
-     * time-outs of up to about 200 ms. Later calls replace them.
+     * Aims a partition at the leader, in one of four runs that have requests. It cuts off the node that has just proposed,
+     * executed or answered, sends requests to the others, and as soon as they have served one, to the node that is cut
+     * off. That reveals a leader which answers reads from its own state.
+     *
+     * @param time how long the node is cut off, which must be longer than an election; zero for no such fault
+     */
+    public SimulationTest<M> isolateLeader(Duration time) {
+        isolation = time.isZero() ? 0 : Schedule.milliseconds(time);
+        isolationIsTypical = false;
+        return this;
+    }
+
+    /**
+     * Sets {@link #faults}, {@link #crashAfterSend}, {@link #lateDuplicates}, {@link #cutsAndHolds} and {@link #isolateLeader}
+     * to values that suit time-outs of up to about 200 ms. Later calls replace them; a fault plan without partitions also
+     * ends the isolation.
      */
     public SimulationTest<M> typicalFaults() {
-        return faults(FaultPlan.parse("loss=0.1,duplication=0.05,delay=1..30,crash=0.001,partition=0.001")).crashAfterSend(0.005)
-                .lateDuplicates(Duration.ofMillis(500)).cutsAndHolds(Duration.ofMillis(500), Duration.ofMillis(300));
+        faults(FaultPlan.parse("loss=0.1,duplication=0.05,delay=1..30,crash=0.001,partition=0.001")).crashAfterSend(0.005)
+                .lateDuplicates(Duration.ofMillis(500)).cutsAndHolds(Duration.ofMillis(500), Duration.ofMillis(300))
+                .isolateLeader(TYPICAL_ISOLATION);
+        isolationIsTypical = true;
+        return this;
+    }
+
+    /**
+     * Says that a node never comes back after a crash, as in a protocol without a disk. Only a minority crashes then, or
+     * with {@link #progress()} only the nodes outside the quorum. The steps {@code Restart}, {@code Recover} and
+     * {@code Load} need not occur.
+     */
+    public SimulationTest<M> withoutRestarts() {
+        restarts = false;
+        return this;
+    }
+
+    /**
+     * Runs the test in real time, for code that keeps its own threads and timers. The faults, requests, rules and the
+     * check of progress stay the same, and any thread may use the {@link Host}. An adapter that implements
+     * {@link ThreadedNode} is told of crashes. An exception that ends a thread of a running node fails the run.
+     *
+     * <p>Each run takes its {@link #duration}, and cannot be repeated or shrunk.
+     */
+    public SimulationTest<M> realTime() {
+        realTime = true;
+        return this;
     }
 
     /**
@@ -181,17 +214,32 @@ public final class SimulationTest<M> implements AutoCloseable {
         return this;
     }
 
-    /** A description shows its constants only in a trace. */
     private List<String> learners() {
-        ByteArrayOutputStream empty = new ByteArrayOutputStream();
-        TracerWatch.unwatched(() -> description.to(empty)).close();
-        try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(empty.toByteArray()), TRACE)) {
-            return reader.header().constants().get("Learner") instanceof Value.SetOf set
-                    ? nodes.stream().filter(node -> set.elements().contains(new Value.Str(node))).toList() : List.of();
+        if (constants().get("Learner") instanceof Value.SetOf set) {
+            return nodes.stream().filter(node -> set.elements().contains(new Value.Str(node))).toList();
         }
+        return List.of();
     }
 
-    /** Sets the virtual time of a run, without the wait for progress; ten seconds by default. */
+    /** Returns the first slot of the bundled rules of Paxos or Raft. */
+    private long firstSlot() {
+        Value first = constants().getOrDefault("FirstSlot", constants().get("FirstIndex"));
+        return first instanceof Value.Int slot ? slot.value() : 1;
+    }
+
+    /** A description shows its constants only in a trace. */
+    private Map<String, Value> constants() {
+        if (constants == null) {
+            ByteArrayOutputStream empty = new ByteArrayOutputStream();
+            TracerWatch.unwatched(() -> description.to(empty)).close();
+            try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(empty.toByteArray()), RunJudge.TRACE)) {
+                constants = reader.header().constants();
+            }
+        }
+        return constants;
+    }
+
+    /** Sets the time of a run, without the wait for progress; ten seconds by default. */
     public SimulationTest<M> duration(Duration time) {
         duration = Schedule.milliseconds(time);
         return this;
@@ -238,36 +286,44 @@ public final class SimulationTest<M> implements AutoCloseable {
     }
 
     /**
-     * Makes runs with consecutive seeds, and prints the result if it has left out progress or crashes after sends.
+     * Makes runs with consecutive seeds, and prints the result if it has left out progress or crashes after sends, or has
+     * run in real time.
      *
-     * @throws AssertionFailedError with a shrunk schedule if a run fails, or if some action never occurs
+     * @throws AssertionFailedError with a shrunk schedule if a run fails, or if some action never occurs under faults
      */
     public Result check(long seed, int runs) {
-        Result result = search(seed, runs);
+        ActionCoverage coverage = newCoverage();
+        Result result = search(seed, runs, coverage);
         if (result.finding().isPresent()) {
             throw failure(shrink(result.finding().get()), "run " + result.runs() + " from seed " + seed);
         }
-        List<String> never = Objects.requireNonNull(result.coverage()).never().stream()
-                .filter(place -> place.kind() == Coverage.Kind.ACTION && !unseen.contains(place.action())).map(Coverage.Place::action)
-                .distinct().toList();
-        if (!never.isEmpty() && !unseen.isEmpty()) {
-            TraceHeader header = Objects.requireNonNull(judge(simulate(new Schedule(seed, duration, List.of()), RandomFaults.none()))
-                    .replay().header());
-            never = never.stream()
-                    .filter(action -> unseen.stream().noneMatch(name -> replayer.actionsNamed(header, name).contains(action))).toList();
-        }
-        if (!never.isEmpty()) {
-            throw new AssertionFailedError("No run takes " + String.join(", ", never) + " (" + result
-                    + "). Add faults, requests or runs, or list the actions in unseen.");
+        List<String> missing = coverage.missing(this::needNotOccur);
+        if (!missing.isEmpty()) {
+            throw new AssertionFailedError(coverage.explain(missing, result.toString(), duration, requestRate > 0));
         }
         String limits = progress == null ? "; progress was not checked (see progress)" : "";
         if (sendCrash == 0 && faults.plan().crash() > 0) {
             limits = "; not simulated: a crash directly after a send (see crashAfterSend)" + limits;
         }
+        if (realTime) {
+            limits += "; in real time, so the runs cannot be repeated or shrunk";
+        }
         if (!limits.isEmpty()) {
             System.out.println(result + limits);
         }
         return result;
+    }
+
+    private ActionCoverage newCoverage() {
+        return new ActionCoverage(trace -> judge.validate(trace).result().coverage());
+    }
+
+    private boolean needNotOccur(String action) {
+        if (unseen.contains(action) || !restarts && ActionCoverage.OF_RESTARTS.contains(StepHistory.nameOf(action))) {
+            return true;
+        }
+        TraceHeader header = Objects.requireNonNull(validatedHeader);
+        return unseen.stream().anyMatch(name -> replayer.actionsNamed(header, name).contains(action));
     }
 
     /**
@@ -284,17 +340,25 @@ public final class SimulationTest<M> implements AutoCloseable {
 
     /** Makes the run of a schedule, and returns why it fails, if it does. */
     public Optional<Finding> run(Schedule schedule) {
-        Run run = simulate(schedule, RandomFaults.none());
+        Run run = simulate(schedule);
         return difference(run).or(() -> Optional.ofNullable(judge(run).finding()));
     }
 
-    /** Makes runs with consecutive seeds until one fails. Each is repeated from its schedule, and must give the same trace. */
+    /**
+     * Makes runs with consecutive seeds until one fails. In virtual time, each is repeated from its schedule, and must give
+     * the same trace.
+     */
     public Result search(long seed, int runs) {
+        return search(seed, runs, newCoverage());
+    }
+
+    private Result search(long seed, int runs, ActionCoverage coverage) {
         if (runs < 1) {
             throw new IllegalArgumentException("Expected at least one run; found " + runs + ".");
+        } else if (steered && realTime) {
+            throw new IllegalStateException("steered() repeats runs, which realTime() cannot. Remove one of the two calls.");
         }
-        Steering steering = new Steering(schedule -> judge(simulate(schedule, RandomFaults.none())).replay().coverage());
-        Coverage coverage = null;
+        Steering steering = new Steering(schedule -> judge(simulate(schedule)).replay().coverage());
         long steps = 0;
         for (int i = 0; i < runs; i++) {
             Schedule prefix = steered && i % 2 == 1 ? steering.prefix().orElse(null) : null;
@@ -305,70 +369,78 @@ public final class SimulationTest<M> implements AutoCloseable {
             boolean excused = judged.replay().saysNothing() && run.thrown() == null && run.stall() == null && (steps > 0 || i + 1 < runs);
             Optional<Finding> finding = difference(run).or(() -> Optional.ofNullable(excused ? null : judged.finding()));
             if (finding.isPresent()) {
-                return new Result(seed, i + 1, steps, coverage, finding);
+                return new Result(seed, i + 1, steps, coverage.underFaults(), finding);
             } else if (excused) {
                 continue;
             }
-            Coverage taken = Objects.requireNonNull(judged.replay().coverage());
+            validatedHeader = judged.replay().header();
+            Coverage taken = coverage.add(run, Objects.requireNonNull(judged.replay().coverage()), steered);
             steering.add(run.schedule().beforeHealthy(), taken, prefix == null);
-            coverage = coverage == null ? taken : coverage.plus(taken);
         }
-        return new Result(seed, runs, steps, coverage, Optional.empty());
+        return new Result(seed, runs, steps, coverage.underFaults(), Optional.empty());
     }
 
     private Run randomRun(long seed, @Nullable Schedule prefix) {
         Chance chance = new Chance(seed);
         long start = prefix == null ? 0 : prefix.end() + 1;
         long end = prefix == null ? duration : prefix.end() + duration;
-        RandomFaults random = new RandomFaults(faults, requestRate, lateness, sendCrash, chance.split("faults"), start,
-                progress == null ? end : end - 1);
+        long lastFault = progress == null ? end : end - 1;
+        // A node that has stopped for ever in the prefix cannot be healthy in a continuation, so both draw alike.
+        Chance ofQuorum = prefix == null || restarts ? chance : new Chance(prefix.seed());
         List<Event> events = new ArrayList<>(prefix == null ? List.of() : prefix.events());
         events.addAll(oneWay.draw(nodes, start, end, chance.split("(one way)")));
         if (progress != null) {
-            events.addAll(progress.draw(nodes, faults.plan().stops(), end, duration, chance.split("(healthy)")));
+            events.addAll(progress.draw(nodes, faults.plan().stops(), end, duration, ofQuorum.split("(healthy)")));
         }
-        return simulate(new Schedule(prefix == null ? seed : prefix.seed(), end, events), random);
+        Schedule schedule = new Schedule(prefix == null ? seed : prefix.seed(), end, events);
+        RandomFaults random = new RandomFaults(faults, requestRate, lateness, sendCrash, chance.split("faults"), start,
+                lastFault, restarts ? null : mortal(schedule));
+        LeaderIsolation aimed = LeaderIsolation.draw(nodes, start, lastFault, requestRate > 0 ? isolation : 0,
+                chance.split("(isolation)"));
+        return new Simulator<>(setup(), schedule, random, aimed).run();
+    }
+
+    /** Returns the nodes that may stop for ever: those outside the healthy quorum, or else a minority, or one of two. */
+    private List<String> mortal(Schedule schedule) {
+        Optional<Event> healthy = schedule.healthy();
+        if (healthy.isPresent()) {
+            return nodes.stream().filter(node -> !healthy.get().names().contains(node)).toList();
+        }
+        int minority = Math.max(1, (nodes.size() - 1) / 2);
+        return new Chance(schedule.seed()).split("(mortal)").shuffled(nodes).subList(0, minority);
     }
 
     /**
-     * Removes events from a schedule for as long as its run fails for the same reason, in at most 500 runs. The conditions under which
-     * progress is demanded stay as they are.
+     * Removes events from a schedule for as long as its run fails for the same reason, in at most 500 runs, and in fewer if
+     * they are long stalls. The conditions under which progress is demanded stay as they are. In real time, it returns the
+     * finding as it is.
      */
     public Finding shrink(Finding finding) {
-        if (finding.reason().equals(Finding.NONDETERMINISTIC) || finding.reason().equals(Finding.UNDECIDED)) {
+        if (realTime || finding.reason().equals(Finding.NONDETERMINISTIC) || finding.reason().equals(Finding.UNDECIDED)) {
             return finding;
         }
-        Finding smallest = finding;
-        int attempts = 0;
-        for (int block = finding.schedule().events().size(); block > 0 && attempts < MAX_SHRINKS;) {
-            Finding before = smallest;
-            // Late events go first, because removing them leaves the earlier part of the run as it is.
-            for (int to = smallest.schedule().beforeHealthy().events().size(); to > 0 && attempts++ < MAX_SHRINKS;
-                    to = Math.min(to - block, smallest.schedule().beforeHealthy().events().size())) {
-                List<Event> rest = new ArrayList<>(smallest.schedule().events());
-                rest.subList(Math.max(0, to - block), to).clear();
-                Schedule shorter = new Schedule(finding.schedule().seed(), finding.schedule().end(), rest);
-                Run run = simulate(shorter, RandomFaults.none());
-                // A stall shows without validating its long trace. That of the result is validated below.
-                Finding found = finding.reason().equals(Finding.NO_PROGRESS) ? stall(run) : judge(run).finding();
-                smallest = found != null && found.reason().equals(finding.reason()) ? found : smallest;
-            }
-            block = block > 1 ? (block + 1) / 2 : smallest.equals(before) ? 0 : 1;
-        }
+        Finding smallest = new Shrinker(this::simulate, run -> judge(run).finding()).shrink(finding);
         return run(smallest.schedule()).orElse(smallest);
     }
 
-    private Run simulate(Schedule schedule, RandomFaults random) {
+    private Setup<M> setup() {
         ProgressOptions options = Objects.requireNonNullElse(progress, ProgressOptions.DEFAULT);
-        return new Simulator<>(new Simulator.Setup<>(description, nodes, factory, faults, network, options), schedule, random).run();
+        return new Setup<>(description, nodes, factory, faults, network, options, firstSlot(), restarts, realTime);
     }
 
-    private static @Nullable Finding stall(Run run) {
-        return run.stall() == null ? null : new Finding(Finding.NO_PROGRESS, run.schedule(), run.stall(), run.trace(), null);
+    private Run simulate(Schedule schedule) {
+        return new Simulator<>(setup(), schedule, RandomFaults.none(), null).run();
+    }
+
+    private Judged judge(Run run) {
+        return judge.judge(run, !realTime);
     }
 
     private Optional<Finding> difference(Run run) {
-        String again = simulate(run.schedule(), RandomFaults.none()).trace();
+        if (realTime) {
+            return Optional.empty();
+        }
+        String again = simulate(run.schedule()).trace();
         if (again.equals(run.trace())) {
             return Optional.empty();
         }
@@ -377,54 +449,9 @@ public final class SimulationTest<M> implements AutoCloseable {
         int line = Arrays.mismatch(first, second);
         return Optional.of(new Finding(Finding.NONDETERMINISTIC, run.schedule(), "  line      " + (line + 1)
                 + "\n  first     " + first[line] + "\n  second    " + second[line]
-                + "\n  fix       look for threads, the system clock, unseeded generators, static state and identity hash codes",
+                + "\n  fix       look for threads, the system clock, unseeded generators, static state and identity hash codes."
+                + "\n            If your code must keep its threads or its clock, call realTime() on the test",
                 run.trace(), run.thrown()));
-    }
-
-    private ValidatedTrace validate(String trace) {
-        byte[] bytes = trace.getBytes(StandardCharsets.UTF_8);
-        return replayer.validate(TraceReader.of(new ByteArrayInputStream(bytes), TRACE), ReplayListener.NONE);
-    }
-
-    private Judged judge(Run run) {
-        ValidatedTrace validated = validate(run.trace());
-        ReplayResult result = validated.result();
-        Schedule schedule = run.schedule();
-        Throwable thrown = run.thrown();
-        String reason;
-        if (result.verdict() instanceof Verdict.Diverged diverged) {
-            Attempt closest = diverged.divergence().closest();
-            reason = closest.action() + ": " + closest.conjunct();
-            schedule = run.upToStep(result.events());
-        } else if (result.verdict() instanceof Verdict.Violated violated) {
-            reason = violated.violations().get(0).property() + " is violated";
-        } else if (thrown != null) {
-            return new Judged(result, new Finding(thrown.getClass().getName(), schedule, "  threw     " + thrown, run.trace(), thrown));
-        } else if (run.stall() != null && result.verdict().exitCode() == 0) {
-            return new Judged(result, stall(run));
-        } else if (result.exitCode() != 0 || !result.complete()) {
-            reason = Finding.UNDECIDED;
-            schedule = result.verdict() instanceof Verdict.Unknown ? run.upToStep(result.events()) : schedule;
-        } else {
-            // What an adapter leaves out is not checked: an EndRead without its state is never stale.
-            result.gaps().stream().map(gap -> gap.labelled()).filter(printedWarnings::add)
-                    .forEach(warning -> System.out.println(TRACE + ": ok, " + warning));
-            return new Judged(result, null);
-        }
-        String details = OptionNames.REPLAYER.in(String.join("\n", TraceText.of(validated, "synod replay " + TRACE, false)));
-        return new Judged(result, new Finding(reason, schedule, details, run.trace(), null));
-    }
-
-    /** The events of a stalled run break no rule, so its header says what is wrong, for the pages that show it. */
-    private static String traceToKeep(Finding finding) throws IOException {
-        if (!finding.reason().equals(Finding.NO_PROGRESS)) {
-            return finding.trace();
-        }
-        int end = finding.trace().indexOf('\n');
-        ObjectNode header = (ObjectNode) new ObjectMapper().readTree(finding.trace().substring(0, end));
-        ObjectNode source = header.get("source") instanceof ObjectNode present ? present : header.putObject("source");
-        source.put("failure", finding.reason() + "\n" + finding.details());
-        return header + finding.trace().substring(end);
     }
 
     /** Many protocols are not designed for a node that sends but does not hear, so a stall says if it depends on one. */
@@ -433,28 +460,28 @@ public final class SimulationTest<M> implements AutoCloseable {
             return "";
         }
         Schedule stalled = finding.schedule();
-        List<Event> events = ProgressOptions.silenced(stalled.events(), stalled.healthy().orElseThrow().time());
-        Run silent = simulate(new Schedule(stalled.seed(), stalled.end(), events), RandomFaults.none());
-        return silent.stall() != null || silent.thrown() != null ? ""
-                : "\n  note      this run makes progress if deaf nodes are also mute. If your protocol is not meant to cope with a node"
+        long healthyFrom = stalled.healthy().orElseThrow().time();
+        List<Event> events = ProgressOptions.silenced(stalled.events(), healthyFrom);
+        if (stalled.events().containsAll(events)) {
+            return "";
+        }
+        String evidence = "a deaf node still sends in this run";
+        if (!realTime) {
+            Run silent = simulate(new Schedule(stalled.seed(), stalled.end(), events));
+            if (silent.stall() != null || silent.thrown() != null) {
+                return "";
+            }
+            evidence = "this run makes progress if deaf nodes are also mute";
+        }
+        return "\n  note      " + evidence + ". If your protocol is not meant to cope with a node"
                 + "\n            that sends but does not hear, use progress(ProgressOptions.DEFAULT.silentOutsiders())";
     }
 
     private AssertionFailedError failure(Finding finding, String origin) {
-        Path file = TraceReplay.traces().resolve("simulation-" + Integer.toHexString(finding.trace().hashCode()) + ".ndjson");
-        String kept;
-        try {
-            kept = Words.path(OutputFile.writeString(file, traceToKeep(finding)));
-        } catch (IOException e) {
-            kept = "not written: " + Words.why(e);
-        }
-        String details = finding.details().replace("replay " + TRACE, "replay " + Words.shell(Words.path(file)))
-                .replace(TRACE + ":", Words.path(file) + ":");
-        // A finding has no component for the rule.
-        String rule = finding.reason().equals(Finding.UNDECIDED) ? "" : validate(finding.trace()).rule();
-        return FailureFrames.failure((rule.isEmpty() ? "" : rule + "\n") + finding.reason() + "\n" + details + noteOnDeafNodes(finding)
-                + "\n  found by  " + origin + "\n  trace     " + kept + "\n  repeat    check(\"" + finding.schedule() + "\")",
-                finding.thrown());
+        // A finding has no component for the rule. A stalled run breaks none, and is long.
+        boolean hasNoRule = List.of(Finding.UNDECIDED, Finding.NO_PROGRESS, RunJudge.TOO_BUSY).contains(finding.reason());
+        String rule = hasNoRule ? "" : judge.validate(finding.trace()).rule();
+        return new FailureReport(finding).failure(rule, noteOnDeafNodes(finding), origin, !realTime);
     }
 
     /** Releases the specification. */

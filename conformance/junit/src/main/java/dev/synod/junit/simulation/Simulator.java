@@ -2,112 +2,79 @@ package dev.synod.junit.simulation;
 
 import dev.synod.junit.simulation.Schedule.Event;
 import dev.synod.junit.simulation.Schedule.Kind;
-import dev.synod.runtime.simulation.FaultDraws;
 import dev.synod.runtime.system.Chance;
-import dev.synod.runtime.system.NetworkKind;
 import dev.synod.trace.Tracer;
 import dev.synod.trace.TracerWatch;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.PriorityQueue;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** One run: a queue of tasks in virtual time. */
+/**
+ * One run: the nodes, the network between them, and the agenda of what happens next.
+ *
+ * <p>In virtual time it takes one task after another. In real time it takes each when it is due, and the nodes' threads
+ * call it meanwhile. Its monitor guards all of its state, and no code of a node runs in real time while that is held.
+ *
+ * @param <M> the messages
+ */
 @NullMarked
-final class Simulator<M> {
-    private static final Instant EPOCH = Instant.parse("2000-01-01T00:00:00Z");
+final class Simulator<M> implements Environment<M> {
     private static final long MAX_TASKS = 10_000_000;
     /** The milliseconds for a node to answer a request by itself, through a few tasks of its executor. */
     private static final long LOCAL_ANSWER = 10;
-
-    /** The system under test, and what the network guarantees. */
-    record Setup<M>(Tracer.Description trace, List<String> nodes, Function<Host<M>, ? extends SimulatedNode<M>> factory,
-            FaultDraws draws, NetworkKind network, ProgressOptions progress) {
-    }
-
-    /**
-     * A finished run.
-     *
-     * @param schedule repeats it without drawing anything
-     * @param times    the time of each step of the trace
-     * @param thrown   what ended it early
-     * @param stall    the diagnostic, if it had to make progress and did not
-     */
-    record Run(Schedule schedule, String trace, List<Long> times, @Nullable Throwable thrown, @Nullable String stall) {
-        /** Returns the schedule up to a step, counted from 0; all of it if there is no such step. */
-        Schedule upToStep(long step) {
-            long end = step < times.size() ? times.get((int) step) : schedule.end();
-            return new Schedule(schedule.seed(), end, schedule.events());
-        }
-    }
-
-    private record Task(long time, long number, Runnable work) {
-    }
-
-    /** Ends the task of a node that crashes. It is an error, so that the usual handlers of exceptions let it pass. */
-    private static final class Crash extends Error {
-        private static final long serialVersionUID = 1;
-
-        Crash() {
-            super("the simulator crashes this node", null, false, false);
-        }
-    }
+    private static final long LOCAL_ANSWER_IN_REAL_TIME = 100;
+    /** The clock waits so long for the nodes' first start, which loads classes. A start may also wait for a peer. */
+    private static final long LONGEST_BOOT = 5_000;
 
     private final Setup<M> setup;
     private final Schedule given;
     private final RandomFaults random;
-    private final Thread thread = Thread.currentThread();
-    private final PriorityQueue<Task> queue = new PriorityQueue<>(Comparator.comparingLong(Task::time).thenComparingLong(Task::number));
-    private final Map<String, Node> nodes = new LinkedHashMap<>();
+    private final @Nullable LeaderIsolation isolation;
+    private final Agenda agenda = new Agenda();
+    private final RealClock realClock = new RealClock();
+    private final Map<String, NodeHost<M>> nodes = new LinkedHashMap<>();
     private final List<Event> happened = new ArrayList<>();
-    private final List<Event> partitions = new ArrayList<>();
-    private final List<Event> oneWay;
+    private final LinkFaults links;
+    private final StepHistory history = new StepHistory();
     /** Null if the schedule demands no progress. */
     private final @Nullable HealthyPhase phase;
-    private final long healthyFrom;
     private final long latest;
     private final SendFaults sendFaults;
     private final Deliveries deliveries;
     private final List<Long> times = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
     private final ByteArrayOutputStream trace = new ByteArrayOutputStream();
     private final Tracer tracer;
-    private volatile @Nullable RuntimeException misuse;
+    private volatile @Nullable Throwable failure;
     private long end;
     private long now;
-    private long tasks;
     private int requests;
 
-    Simulator(Setup<M> setup, Schedule given, RandomFaults random) {
+    Simulator(Setup<M> setup, Schedule given, RandomFaults random, @Nullable LeaderIsolation isolation) {
         for (Event event : given.events()) {
             if (!setup.nodes().containsAll(event.names())) {
-                throw new IllegalArgumentException("The schedule has " + event + ", but the nodes are " + setup.nodes() + ".");
+                throw new IllegalArgumentException(
+                        "The schedule has " + event + ", but the nodes are " + setup.nodes() + ".");
             }
         }
         this.setup = setup;
         this.given = given;
         this.end = given.end();
         this.random = random;
+        this.isolation = isolation;
         Event healthy = given.healthy().orElse(null);
-        this.phase = healthy == null ? null : new HealthyPhase(healthy, setup.progress(), () -> askOutsiders(healthy));
-        this.healthyFrom = healthy == null ? Long.MAX_VALUE : healthy.time();
+        this.phase = healthy == null ? null : new HealthyPhase(setup, given, healthy, () -> askOutsiders(healthy));
         this.latest = healthy == null ? given.end() : Math.max(given.end(), healthy.time() + healthy.duration());
-        this.oneWay = given.events().stream().filter(event -> event.lasting() != null).toList();
-        this.sendFaults = new SendFaults(random, happened);
+        this.links = new LinkFaults(given);
+        this.sendFaults = new SendFaults(random, happened, setup.realTime());
         this.deliveries = new Deliveries(setup.network(), setup.nodes().size());
         this.tracer = TracerWatch.unwatched(() -> setup.trace().to(trace));
     }
@@ -115,253 +82,285 @@ final class Simulator<M> {
     Run run() {
         Throwable thrown = null;
         try (tracer) {
-            setup.nodes().forEach(name -> nodes.put(name, new Node(name)));
-            // A node may send when it starts. The other events come after the tasks that it schedules then.
-            given.events().stream().filter(SendFaults::awaitsSend).forEach(sendFaults::plan);
-            nodes.values().forEach(Node::boot);
-            List<Event> events = new ArrayList<>(given.events());
-            events.removeIf(SendFaults::awaitsSend);
-            events.addAll(random.ofNodes(setup.nodes(), mayStop()));
-            events.forEach(this::plan);
-            while (!queue.isEmpty() && goesOnAt(queue.element().time()) && misuse == null) {
-                Task task = queue.remove();
-                now = task.time();
-                task.work().run();
+            if (setup.realTime()) {
+                runInRealTime();
+            } else {
+                runInVirtualTime();
             }
         } catch (OutOfMemoryError e) {
             // No schedule repeats this.
             throw e;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("The test was interrupted.", e);
         } catch (Exception | Error e) {
             thrown = e;
         }
+        return result(thrown);
+    }
+
+    private synchronized Run result(@Nullable Throwable thrown) {
         List<Event> events = happened.stream().map(sendFaults::shortened).toList();
-        Throwable failure = misuse != null ? misuse : thrown;
-        return new Run(new Schedule(given.seed(), thrown == null ? given.end() : now, events), trace.toString(StandardCharsets.UTF_8),
-                times, failure, phase == null || failure != null ? null : phase.stall(setup.nodes(), given, requests));
+        Throwable reason = failure != null ? failure : thrown;
+        Schedule schedule = new Schedule(given.seed(), thrown == null || setup.realTime() ? given.end() : now, events);
+        Run.Stall stall = phase == null || reason != null ? null : phase.stall(history, requests);
+        return new Run(schedule, trace.toString(StandardCharsets.UTF_8), List.copyOf(times), reason, stall, history,
+                notes, agenda.added());
+    }
+
+    private void runInVirtualTime() {
+        setup.nodes().forEach(name -> nodes.put(name, new VirtualHost<>(this, name, seedOf(name))));
+        try {
+            boot();
+            while (agenda.nextTime() != Long.MAX_VALUE && goesOnAt(agenda.nextTime()) && failure == null) {
+                Agenda.Task task = agenda.remove();
+                now = task.time();
+                task.work().run();
+            }
+        } finally {
+            stopNodes();
+        }
+    }
+
+    private void runInRealTime() throws InterruptedException {
+        List<RealTimeHost<M>> hosts = setup.nodes().stream()
+                .map(name -> new RealTimeHost<>(this, this, name, seedOf(name))).toList();
+        try {
+            pace(hosts);
+        } finally {
+            stopNodes();
+            for (RealTimeHost<M> host : hosts) {
+                host.close();
+            }
+        }
+        for (RealTimeHost<M> host : hosts) {
+            if (host.silencedThread() != null) {
+                notes.add("calls of the thread " + host.silencedThread() + " were dropped, because an earlier life of "
+                        + host.name() + " started it. If your code keeps threads across restarts, give it the host that"
+                        + " currentLife() returns in start()");
+            }
+        }
+    }
+
+    /** Takes each task when it is due. Waiting releases the monitor for the nodes' threads. */
+    private synchronized void pace(List<RealTimeHost<M>> hosts) throws InterruptedException {
+        hosts.forEach(host -> nodes.put(host.name(), host));
+        boot();
+        long bootDeadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LONGEST_BOOT);
+        while (!hosts.stream().allMatch(RealTimeHost::isBooted) && bootDeadline - System.nanoTime() > 0) {
+            wait(1);
+        }
+        realClock.start();
+        while (failure == null) {
+            realClock.tick();
+            if (agenda.nextTime() <= now()) {
+                agenda.remove().work().run();
+            } else if (goesOnAt(now) || waitsAgain()) {
+                wait(1);
+            } else {
+                return;
+            }
+        }
+    }
+
+    /** Time that a busy machine has taken must not count against the nodes. */
+    private boolean waitsAgain() {
+        if (phase == null || !phase.deservesAnotherWait(realClock.lost())) {
+            return false;
+        }
+        phase.waitFrom(now, realClock.lost()).forEach(event -> at(event.time(), () -> perform(event)));
+        return true;
+    }
+
+    private long seedOf(String node) {
+        return new Chance(given.seed()).split(node).below(Integer.MAX_VALUE);
+    }
+
+    private void boot() {
+        // A node may send when it starts. The other events come after the tasks that it schedules then.
+        given.events().stream().filter(SendFaults::awaitsSend).forEach(sendFaults::plan);
+        nodes.values().forEach(node -> node.boot(setup.factory()));
+        agenda.booted();
+        List<Event> events = new ArrayList<>(given.events());
+        events.removeIf(SendFaults::awaitsSend);
+        events.forEach(this::plan);
+        random.ofNodes(setup.nodes(), mayStop()).forEach(event -> agenda.addEvent(event.time(), () -> {
+            if (event.kind() == Kind.REQUEST || !isIsolating()) {
+                happen(event);
+            }
+        }));
+    }
+
+    private synchronized void stopNodes() {
+        nodes.values().stream().filter(NodeHost::isUp).forEach(NodeHost::stop);
     }
 
     private boolean goesOnAt(long time) {
         return time <= end || (phase != null && phase.waitsAt(time));
     }
 
-    /** Once the quorum has moved on, a deposed leader outside it may answer a read from its old state. So each outsider gets a request. */
+    /** Once the quorum has moved on, a deposed leader outside it may answer a read from its old state. */
     private void askOutsiders(Event healthy) {
-        end = Math.max(end, Math.min(now + LOCAL_ANSWER, latest));
+        end = Math.max(end, Math.min(now + (setup.realTime() ? LOCAL_ANSWER_IN_REAL_TIME : LOCAL_ANSWER), latest));
         setup.nodes().stream().filter(name -> !healthy.names().contains(name))
                 .forEach(name -> at(now + 1, () -> perform(new Event(Kind.REQUEST, List.of(name), now, 0))));
     }
 
     /** A node that stops for ever must be one that stays down after the faults. */
     private List<String> mayStop() {
-        return phase == null ? setup.nodes() : given.events().stream()
-                .filter(event -> event.kind() == Kind.CRASH && event.time() == healthyFrom).map(event -> event.names().get(0)).toList();
-    }
-
-    /** Returns when a fault ends. The healthy phase ends all that began before it. */
-    private long endOf(Event fault) {
-        long planned = fault.time() + fault.duration();
-        return fault.time() < healthyFrom ? Math.min(planned, healthyFrom) : planned;
+        if (phase == null) {
+            return setup.nodes();
+        }
+        return given.events().stream().filter(event -> event.kind() == Kind.CRASH && event.time() == phase.start())
+                .map(event -> event.names().get(0)).toList();
     }
 
     private void at(long time, Runnable work) {
-        if (++tasks > MAX_TASKS) {
-            throw misused("The run has more than " + MAX_TASKS + " tasks. Shorten it, or look for messages that multiply.");
+        // After a failure no task runs, and the nodes must still be able to stop.
+        if (agenda.added() >= MAX_TASKS && failure == null) {
+            throw misused("The run has more than " + MAX_TASKS
+                    + " tasks. Shorten it, or look for messages that multiply.");
         }
-        queue.add(new Task(time, tasks, work));
-    }
-
-    /** Remembers the exception, because libraries often swallow those of their transport. */
-    private RuntimeException misused(String message) {
-        RuntimeException exception = new IllegalStateException(message);
-        misuse = exception;
-        return exception;
+        agenda.add(time, work);
     }
 
     private void plan(Event event) {
-        at(event.time(), () -> {
-            happened.add(event);
-            perform(event);
-        });
+        agenda.addEvent(event.time(), () -> happen(event));
+    }
+
+    private void happen(Event event) {
+        happened.add(event);
+        perform(event);
+    }
+
+    private boolean isIsolating() {
+        return isolation != null && isolation.isUnderWay(now);
+    }
+
+    private NodeHost<M> host(String name) {
+        return Objects.requireNonNull(nodes.get(name));
     }
 
     private void perform(Event event) {
-        Node node = Objects.requireNonNull(nodes.get(event.nodes().get(0)));
+        NodeHost<M> node = host(event.nodes().get(0));
         if (event.lasting() == LastingEvent.HEALTHY) {
-            Objects.requireNonNull(phase).begin(requests, new Chance(given.seed()).split("(requests)"))
-                    .forEach(request -> at(request.time(), () -> perform(request)));
-        } else if (event.kind() == Kind.PARTITION && event.lasting() == null) {
-            partitions.add(event);
-            at(endOf(event), () -> partitions.remove(event));
+            Objects.requireNonNull(phase).begin(now, requests, realClock.lost())
+                    .forEach(next -> at(next.time(), () -> perform(next)));
+        } else if (LinkFaults.isPartition(event)) {
+            links.split(event);
+            at(links.endOf(event), () -> links.heal(event));
         } else if (event.kind() == Kind.CRASH) {
-            node.crash(endOf(event));
-        } else if (event.kind() == Kind.REQUEST && node.outages == 0) {
-            node.handle(() -> node.adapter().request(++requests));
+            node.crash(links.endOf(event));
+        } else if (event.kind() == Kind.REQUEST && node.isUp()) {
+            int number = ++requests;
+            node.handle(adapter -> adapter.request(number));
         }
     }
 
-    /** Returns when a message that is sent now leaves; empty if its direction is cut. */
-    private OptionalLong departure(String from, String to) {
-        long time = now;
-        for (Event fault : oneWay) {
-            if (fault.time() <= now && now < endOf(fault) && Objects.requireNonNull(fault.lasting()).affects(fault.names(), from, to)) {
-                if (fault.lasting() != LastingEvent.HOLD) {
-                    return OptionalLong.empty();
-                }
-                time = Math.max(time, endOf(fault));
-            }
-        }
-        return OptionalLong.of(time);
-    }
-
-    private void transmit(Node from, Node to, M message, long departure) {
-        List<String> link = List.of(from.name, to.name);
+    private void transmit(String from, String to, M message, long departure) {
+        List<String> link = List.of(from, to);
         Chance chance = new Chance(given.seed()).split(link + "@" + now);
         long planned = setup.draws().delay(chance);
-        long usualDelay = now < healthyFrom ? planned : setup.progress().delay(planned, chance);
-        List<Event> faults = sendFaults.ofMessage(link, now, usualDelay);
+        long usualDelay = phase == null || now < phase.start() ? planned : phase.delay(from, to, planned, chance);
+        boolean hurries = isIsolating() && !from.equals(to) && links.connects(from, to);
+        List<Event> faults = hurries ? sendFaults.hurried(link, now) : sendFaults.ofMessage(link, now, usualDelay);
         Runnable delivery = () -> {
-            if (to.outages == 0 && partitions.stream().allMatch(cut -> cut.nodes().contains(from.name) == cut.nodes().contains(to.name))) {
-                to.handle(() -> to.adapter().receive(from.name, message));
+            if (host(to).isUp() && links.connects(from, to)) {
+                host(to).handle(adapter -> adapter.receive(from, message));
             }
         };
         if (faults.stream().noneMatch(fault -> fault.kind() == Kind.LOSE)) {
-            long delay = faults.stream().filter(fault -> fault.kind() == Kind.DELAY).map(Event::duration).findFirst().orElse(usualDelay);
-            at(departure + Math.max(1, delay), deliveries.send(setup.nodes().indexOf(from.name), setup.nodes().indexOf(to.name), delivery));
+            long delay = faults.stream().filter(fault -> fault.kind() == Kind.DELAY).map(Event::duration).findFirst()
+                    .orElse(usualDelay);
+            at(departure + Math.max(1, delay),
+                    deliveries.send(setup.nodes().indexOf(from), setup.nodes().indexOf(to), delivery));
         }
         faults.stream().filter(fault -> fault.kind() == Kind.DUPLICATE)
                 .forEach(fault -> at(departure + Math.max(1, fault.duration()), delivery));
     }
 
-    private final class Node implements Host<M> {
-        private final String name;
-        private final Random generator;
-        private @Nullable SimulatedNode<M> adapter;
-        private int crashes;
-        private int outages;
-        private boolean handling;
-        /** Whether it has crashed in the current handler. Code that catches the crash goes on, but reaches nobody. */
-        private boolean halted;
+    // -- what the hosts call -----------------------------------------------------------------------------------------
 
-        Node(String name) {
-            this.name = name;
-            this.generator = new Random(new Chance(given.seed()).split(name).below(Integer.MAX_VALUE));
+    @Override
+    public List<String> nodes() {
+        return setup.nodes();
+    }
+
+    @Override
+    public synchronized long now() {
+        if (setup.realTime()) {
+            now = realClock.now();
         }
+        return now;
+    }
 
-        SimulatedNode<M> adapter() {
-            return Objects.requireNonNull(adapter);
+    @Override
+    public synchronized void after(long delay, Runnable task) {
+        // In virtual time, any delay beyond the end of the run is as good as another. In real time that end can move.
+        long longest = setup.realTime() ? Integer.MAX_VALUE : latest + 1;
+        at(now() + Math.max(1, Math.min(delay, longest)), task);
+    }
+
+    @Override
+    public synchronized OptionalLong send(String from, String to, M message, boolean mayCrash) {
+        if (!nodes.containsKey(to)) {
+            throw misused(from + " sends to " + to + ", but the nodes are " + setup.nodes() + ".");
         }
+        history.sent(from, now(), to, message);
+        links.departure(from, to, now).ifPresent(time -> transmit(from, to, message, time));
+        Event crash = mayCrash && !isIsolating() ? sendFaults.crashAfter(from, now).orElse(null) : null;
+        return crash == null ? OptionalLong.empty() : OptionalLong.of(links.endOf(crash));
+    }
 
-        void boot() {
-            adapter = setup.factory().apply(this);
-            handle(adapter()::start);
-        }
-
-        /** Runs the node's code, up to a crash. Whatever the code makes of that crash is no failure. */
-        void handle(Runnable code) {
-            handling = true;
-            try {
-                code.run();
-            } catch (Exception | Error e) {
-                if (!halted || e instanceof VirtualMachineError) {
-                    throw e;
-                }
-            } finally {
-                handling = false;
-                halted = false;
-            }
-        }
-
-        void crash(long until) {
-            crashes++;
-            outages++;
-            at(until, this::recover);
-        }
-
-        void recover() {
-            if (--outages == 0) {
-                handle(adapter()::start);
-            }
-        }
-
-        private void requireOwnThread() {
-            if (!Thread.currentThread().equals(thread)) {
-                throw misused("The thread " + Thread.currentThread().getName() + " uses the host of " + name
-                        + ", so the run is not deterministic. Let the code run its tasks through Host.execute and Host.schedule.");
-            }
-        }
-
-        @Override
-        public String name() {
-            return name;
-        }
-
-        @Override
-        public List<String> nodes() {
-            return setup.nodes();
-        }
-
-        @Override
-        public void send(String to, M message) {
-            requireOwnThread();
-            Node receiver = nodes.get(to);
-            if (receiver == null) {
-                throw misused(name + " sends to " + to + ", but the nodes are " + setup.nodes() + ".");
-            }
-            if (halted) {
-                throw new Crash();
-            }
-            if (phase != null) {
-                phase.sent(name, now, to, message);
-            }
-            departure(name, to).ifPresent(time -> transmit(this, receiver, message, time));
-            // Only a handler can be interrupted, and not the adapter's constructor.
-            Event crash = handling ? sendFaults.crashAfter(name, now).orElse(null) : null;
-            if (crash != null) {
-                crash(endOf(crash));
-                halted = true;
-                throw new Crash();
-            }
-        }
-
-        @Override
-        public void schedule(Runnable task, long delay, TimeUnit unit) {
-            requireOwnThread();
-            if (halted) {
-                return;
-            }
-            int incarnation = crashes;
-            at(now + Math.max(1, Math.min(unit.toMillis(delay), latest + 1)), () -> {
-                if (incarnation == crashes) {
-                    handle(task);
+    @Override
+    public synchronized void restartAt(long time, String node) {
+        if (setup.restarts()) {
+            at(time, () -> {
+                if (host(node).recover()) {
+                    history.restarted(node, now);
+                    host(node).restart();
                 }
             });
         }
+    }
 
-        @Override
-        public Clock clock() {
-            InstantSource virtual = () -> EPOCH.plusMillis(now);
-            return virtual.withZone(ZoneOffset.UTC);
+    @Override
+    public Tracer.Step step(String node, String action) {
+        return tracer.step(action).at(node)
+                .whenLogged(arguments -> logged(new StepHistory.Step(node, now(), action, arguments)));
+    }
+
+    private synchronized void logged(StepHistory.Step step) {
+        times.add(step.time());
+        history.logged(step);
+        if (phase != null) {
+            phase.logged(step);
         }
-
-        @Override
-        public Random random() {
-            return generator;
+        if (isolation != null) {
+            isolation.logged(step, requests).forEach(this::plan);
         }
+    }
 
-        @Override
-        public Tracer.Step step(String action) {
-            requireOwnThread();
-            times.add(now);
-            Tracer.Step step = tracer.step(action).at(name);
-            return phase == null ? step : step.whenLogged(arguments -> phase.logged(name, now, action, arguments));
+    @Override
+    public Tracer.Step ignoredStep() {
+        return tracer.ignoredStep();
+    }
+
+    @Override
+    public synchronized void executed(String node, int request) {
+        long time = now();
+        if (phase != null) {
+            phase.executed(node, request);
         }
+        if (isolation != null) {
+            isolation.executed(node, time, request, requests).forEach(this::plan);
+        }
+    }
 
-        @Override
-        public void executed(int request) {
-            requireOwnThread();
-            if (phase != null) {
-                phase.executed(name, request);
-            }
+    @Override
+    public synchronized void fail(Throwable thrown) {
+        if (failure == null) {
+            failure = thrown;
         }
     }
 }

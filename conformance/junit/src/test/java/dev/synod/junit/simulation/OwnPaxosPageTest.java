@@ -195,6 +195,27 @@ class OwnPaxosPageTest {
     }
 
     @Test
+    void aStallNamesTheSlotThatANodeWaitsFor() throws Exception {
+        UnaryOperator<String> onlyTheLast =
+                replacing("for (nextSlot = 0;", "for (nextSlot = highest.isEmpty() ? 0 : highest.lastKey();");
+        withCluster(3, onlyTheLast, test -> assertThat(catchThrowable(() -> test.check(1, 500)).getMessage())
+                .containsPattern("stuck +n. has not applied slot 0; ").containsPattern("n. logged Accept"));
+    }
+
+    @Test
+    void aReplicaWithoutADiskIsToldOfTheOneCallThatItNeeds() throws Exception {
+        UnaryOperator<String> silent = replacing("if (replica != null) {", "if (host == null) {");
+        UnaryOperator<String> diskless = replacing("size(), disk,", "size(), new Replica.Disk(),");
+        withCluster(3, page -> silent.apply(diskless.apply(page)), test -> {
+            assertThat(catchThrowable(() -> test.check(1, 500)).getMessage())
+                    .containsPattern("n. was started again at \\d+ ms, but no node logs Restart")
+                    .contains("withoutRestarts()");
+            assertThat(test.withoutRestarts().check(1, 50).runs()).isEqualTo(50);
+            assertThat(test.steered().search(1, 30).finding()).isEmpty();
+        });
+    }
+
+    @Test
     void aReadAtADeposedLeaderIsStale() throws Exception {
         UnaryOperator<String> idle = replacing("void submit(",
                 "boolean idle() { return leads && ballot.equals(disk.promised) && nextToApply >= nextSlot; }"

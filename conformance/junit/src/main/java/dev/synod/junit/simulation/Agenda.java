@@ -1,0 +1,51 @@
+package dev.synod.junit.simulation;
+
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The tasks of a run, by time. Within a millisecond, the tasks from the nodes' first start come first, then the events
+ * of the schedule, and then all other tasks. So an event has the same place whether it was decided during the run or
+ * given before it, and the recorded schedule repeats the run.
+ */
+@NullMarked
+final class Agenda {
+    private enum Rank { BOOT, EVENT, OTHER }
+
+    /** A piece of work, with its place in the order. */
+    record Task(long time, Rank rank, long number, Runnable work) {
+    }
+
+    private final PriorityQueue<Task> queue = new PriorityQueue<>(
+            Comparator.comparingLong(Task::time).thenComparing(Task::rank).thenComparingLong(Task::number));
+    private Rank usual = Rank.BOOT;
+    private long added;
+
+    /** Notes that all nodes have started. */
+    void booted() {
+        usual = Rank.OTHER;
+    }
+
+    void add(long time, Runnable work) {
+        queue.add(new Task(time, usual, ++added, work));
+    }
+
+    void addEvent(long time, Runnable work) {
+        queue.add(new Task(time, Rank.EVENT, ++added, work));
+    }
+
+    /** Returns how many tasks have ever been added. */
+    long added() {
+        return added;
+    }
+
+    /** Returns the time of the next task; the largest number if there is none. */
+    long nextTime() {
+        return queue.isEmpty() ? Long.MAX_VALUE : queue.element().time();
+    }
+
+    Task remove() {
+        return queue.remove();
+    }
+}

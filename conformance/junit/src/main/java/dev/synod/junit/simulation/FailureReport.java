@@ -1,0 +1,75 @@
+package dev.synod.junit.simulation;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.OutputFile;
+import dev.synod.junit.TraceReplay;
+import dev.synod.junit.support.FailureFrames;
+import dev.synod.tlc.Words;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+import org.opentest4j.AssertionFailedError;
+
+/** Keeps the files of a failed run, and writes the message of the test's failure. */
+@NullMarked
+final class FailureReport {
+    private final Finding finding;
+    private final Path traceFile;
+
+    FailureReport(Finding finding) {
+        this.finding = finding;
+        String name = "simulation-" + Integer.toHexString(finding.trace().hashCode()) + ".ndjson";
+        this.traceFile = TraceReplay.traces().resolve(name);
+    }
+
+    /**
+     * Returns the failure.
+     *
+     * @param rule   the broken rule's sentence; empty if there is none
+     * @param notes  further rows, each after a line break
+     * @param origin which run it was
+     */
+    AssertionFailedError failure(String rule, String notes, String origin, boolean repeatable) {
+        String details = finding.details()
+                .replace("replay " + RunJudge.TRACE, "replay " + Words.shell(Words.path(traceFile)))
+                .replace(RunJudge.TRACE + ":", Words.path(traceFile) + ":");
+        String message = (rule.isEmpty() ? "" : rule + "\n") + finding.reason() + "\n" + details + notes
+                + "\n  found by  " + origin + "\n  trace     " + keepTrace() + "\n"
+                + (repeatable ? "  repeat    check(\"" + finding.schedule() + "\")" : keepSchedule());
+        return FailureFrames.failure(message, finding.thrown());
+    }
+
+    private String keepTrace() {
+        try {
+            return Words.path(OutputFile.writeString(traceFile, traceToKeep()));
+        } catch (IOException e) {
+            return "not written: " + Words.why(e);
+        }
+    }
+
+    /** The events of a stalled run break no rule, so its header says what is wrong, for the pages that show it. */
+    private String traceToKeep() throws IOException {
+        if (!finding.reason().equals(Finding.NO_PROGRESS)) {
+            return finding.trace();
+        }
+        int end = finding.trace().indexOf('\n');
+        ObjectNode header = (ObjectNode) new ObjectMapper().readTree(finding.trace().substring(0, end));
+        ObjectNode source = header.get("source") instanceof ObjectNode present ? present : header.putObject("source");
+        source.put("failure", finding.reason() + "\n" + finding.details());
+        return header + finding.trace().substring(end);
+    }
+
+    /** A schedule that was not shrunk is too long for a message, or for a string in a Java class. */
+    private String keepSchedule() {
+        String limit = "  note      a run in real time cannot be repeated or shrunk. Its schedule gives similar faults,"
+                + " so try it several times\n";
+        Path file = traceFile.resolveSibling(traceFile.getFileName().toString().replace(".ndjson", ".schedule"));
+        try {
+            String path = Words.path(OutputFile.writeString(file, finding.schedule() + "\n")).replace("\\", "/");
+            return limit + "  retry     check(Files.readString(Path.of(\"" + path + "\")))";
+        } catch (IOException e) {
+            return limit + "  retry     check(\"" + finding.schedule() + "\")";
+        }
+    }
+}
