@@ -1,6 +1,7 @@
 package dev.synod.tlc;
 
 import dev.synod.spec.config.SourceText;
+import dev.synod.spec.index.ModuleIndex;
 import dev.synod.spec.library.BundledModules;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,8 +21,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
 /**
@@ -35,13 +36,11 @@ import org.apiguardian.api.API;
  */
 public final class ModuleScan {
 
-    private static final Pattern EXTENDS = Pattern.compile("\\bEXTENDS\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
-    private static final Pattern INSTANCE = Pattern.compile("\\bINSTANCE\\s+(\\w+)");
     private static final Pattern ALGORITHM = Pattern.compile("--algorithm|--fair");
     /** Modules whose operators read files, the clock, the environment or a random generator. */
     private static final Set<String> IMPURE_MODULES = Set.of("IOUtils", "Json", "CSV", "SVG", "Randomization");
     /** Operators of module TLC whose value is not always the same. */
-    private static final Pattern IMPURE_OPERATORS = Pattern.compile("\\b(RandomElement|JavaTime)\\b");
+    private static final Set<String> IMPURE_OPERATORS = Set.of("RandomElement", "JavaTime");
     private static final String CLASS = ".class";
     private static final String STANDARD_MODULES = "tla2sany/StandardModules/";
     /** The most texts that are remembered. */
@@ -182,19 +181,10 @@ public final class ModuleScan {
         // A PlusCal algorithm stands in a comment, and its translation need not be in the file.
         String algorithm = ALGORITHM.matcher(text).results().findFirst()
                 .map(mark -> TlaSource.withoutComments(text.substring(mark.start())).split("\\*\\)", 2)[0]).orElse("");
-        String code = TlaSource.ofModule(text) + "\n" + algorithm;
-        List<String> modules = new ArrayList<>();
-        Matcher extended = EXTENDS.matcher(code);
-        while (extended.find()) {
-            for (String name : extended.group(1).split(",")) {
-                modules.add(name.strip());
-            }
-        }
-        Matcher instance = INSTANCE.matcher(code);
-        while (instance.find()) {
-            modules.add(instance.group(1));
-        }
-        return new Named(List.copyOf(modules), IMPURE_OPERATORS.matcher(code).find());
+        List<ModuleIndex> parts = List.of(ModuleIndex.of(text), ModuleIndex.of(algorithm));
+        boolean impure = parts.stream().map(ModuleIndex::tokens)
+                .flatMap(tokens -> IntStream.range(0, tokens.size()).mapToObj(tokens::text)).anyMatch(IMPURE_OPERATORS::contains);
+        return new Named(parts.stream().flatMap(part -> part.imports().stream()).map(ModuleIndex.Import::module).toList(), impure);
     }
 
     private void reach(String name) {

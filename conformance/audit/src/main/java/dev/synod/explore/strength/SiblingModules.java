@@ -3,8 +3,10 @@ package dev.synod.explore.strength;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.explore.edit.ModelMutant;
 import dev.synod.spec.config.SourceText;
+import dev.synod.spec.index.Declaration;
+import dev.synod.spec.index.Declaration.Span;
+import dev.synod.spec.index.ModuleIndex;
 import dev.synod.tlc.ModuleScan;
-import dev.synod.tlc.TlaSource;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 record SiblingModules(String root, Map<Path, String> files, @Nullable String replacement) {
-    private static final Pattern MODULE_NAMES = Pattern.compile("\\b(?:(?:MODULE|INSTANCE)\\s+\\w+|EXTENDS\\s+\\w+(?:\\s*,\\s*\\w+)*)");
-    private static final Pattern WORD = Pattern.compile("\\w+");
-
     /** Returns a module that extends the model's and has only the edited definition. It follows later changes of everything else. */
     static SiblingModules overriding(Model model, ModelMutant mutant, String name) {
         String root = model.moduleName() + "_" + name;
@@ -57,10 +56,12 @@ record SiblingModules(String root, Map<Path, String> files, @Nullable String rep
     }
 
     private static String renamed(String text, Set<String> modules, String suffix) {
-        String code = TlaSource.ofModule(text);
+        ModuleIndex index = ModuleIndex.of(text);
+        Stream<Span> declared = index.declarations().stream().filter(each -> each.kind() == Declaration.Kind.MODULE).map(Declaration::at);
+        Stream<Span> imported = index.imports().stream().map(each -> index.span(each.token(), each.token()));
         StringBuilder renamed = new StringBuilder(text);
-        MODULE_NAMES.matcher(code).results().flatMap(list -> WORD.matcher(code).region(list.start(), list.end()).results())
-                .filter(word -> modules.contains(word.group())).map(word -> word.end()).sorted(Comparator.reverseOrder())
+        Stream.concat(declared, imported).filter(name -> modules.contains(index.text(name))).map(Span::end)
+                .sorted(Comparator.reverseOrder())
                 .forEach(end -> renamed.insert(end.intValue(), suffix));
         return renamed.toString();
     }

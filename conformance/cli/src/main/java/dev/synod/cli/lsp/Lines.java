@@ -1,7 +1,7 @@
 package dev.synod.cli.lsp;
 
-import dev.synod.spec.editing.Declaration.Span;
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.index.Declaration.Span;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.regex.Matcher;

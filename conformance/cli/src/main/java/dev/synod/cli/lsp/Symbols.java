@@ -1,11 +1,11 @@
 package dev.synod.cli.lsp;
 
 import dev.synod.spec.editing.Comments;
-import dev.synod.spec.editing.Declaration;
-import dev.synod.spec.editing.Declaration.Span;
-import dev.synod.spec.editing.ModuleIndex;
 import dev.synod.spec.editing.Navigation;
 import dev.synod.spec.editing.Sources;
+import dev.synod.spec.index.Declaration;
+import dev.synod.spec.index.Declaration.Span;
+import dev.synod.spec.index.ModuleIndex;
 import dev.synod.tlc.TlaSource;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.manifest.ModelFinder;

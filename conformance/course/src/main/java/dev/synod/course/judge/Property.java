@@ -3,6 +3,8 @@ package dev.synod.course.judge;
 import dev.synod.course.submission.SpecificationProcess;
 import dev.synod.course.submission.SubmittedModel;
 import dev.synod.course.submission.SubmittedModel.Standing;
+import dev.synod.spec.index.Declaration;
+import dev.synod.spec.index.ModuleIndex;
 import dev.synod.tlc.TlaSource;
 import dev.synod.trace.names.SimilarNames;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -24,8 +25,6 @@ import java.util.stream.Stream;
  */
 final class Property implements Judge {
 
-    private static final Pattern REACHED = Pattern.compile("\\b(?:EXTENDS\\s+(\\w+(?:\\s*,\\s*\\w+)*)|INSTANCE\\s+(\\w+))");
-    private static final Pattern DEFINED = Pattern.compile("(?m)^(\\w+)(?:\\([^)]*\\))?\\s*==");
     private static final Set<String> HARMLESS = Set.of("Naturals", "Integers", "Sequences", "FiniteSets", "Bags");
 
     @Override
@@ -95,12 +94,9 @@ final class Property implements Judge {
         Set<String> harmless = new HashSet<>(HARMLESS);
         harmless.addAll(one.settings().texts("extends", List.of()));
         List<String> refused = new ArrayList<>();
-        Matcher reached = REACHED.matcher(code);
-        while (reached.find()) {
-            for (String name : (reached.group(1) == null ? reached.group(2) : reached.group(1)).split(",")) {
-                if (!harmless.contains(name.strip())) {
-                    refused.add("It extends " + name.strip() + ", which it does not need.");
-                }
+        for (ModuleIndex.Import reached : ModuleIndex.of(code).imports()) {
+            if (!harmless.contains(reached.module())) {
+                refused.add("It extends " + reached.module() + ", which it does not need.");
             }
         }
         for (String name : without(one)) {
@@ -115,7 +111,7 @@ final class Property implements Judge {
     private static List<String> without(Case one) {
         List<String> names = one.settings().texts("without", List.of());
         Collection<String> texts = names.isEmpty() ? List.of() : one.specifications().values();
-        List<String> defined = texts.stream().flatMap(text -> DEFINED.matcher(text).results()).map(found -> found.group(1)).toList();
+        List<String> defined = texts.stream().flatMap(text -> ModuleIndex.of(text).names(Declaration.Kind.OPERATOR).stream()).toList();
         for (String name : names) {
             Pattern word = Pattern.compile("\\b" + Pattern.quote(name) + "\\b");
             if (texts.stream().noneMatch(text -> word.matcher(text).find())) {

@@ -1,6 +1,7 @@
 package dev.synod.course.submission;
 
 import dev.synod.engine.model.ModuleSource;
+import dev.synod.spec.index.ModuleIndex;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -24,7 +25,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class CompletingModule {
-    private static final Pattern EXTENDS = Pattern.compile("\\bEXTENDS\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
     /** The parser's warnings about a name with two declarations or definitions. */
     private static final List<Pattern> REPEATED = List.of(Pattern.compile("for symbol (\\S+)\\.\\s+This duplicates"),
             Pattern.compile("of '(\\S+)' conflicts with"));
@@ -52,7 +52,7 @@ final class CompletingModule {
     }
 
     private Stream<String> droppedModules(ResolvedSpec spec) {
-        return EXTENDS.matcher(starter).results().limit(1).flatMap(list -> Stream.of(list.group(1).split("\\s*,\\s*")))
+        return ModuleIndex.of(starter).extended().stream()
                 .filter(module -> !AllowedModules.isLibrary(module) && !spec.extended().contains(module))
                 .map(module -> "It must extend the given module " + module + ", as it did when you got it.");
     }

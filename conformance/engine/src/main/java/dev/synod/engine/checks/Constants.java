@@ -114,6 +114,14 @@ public final class Constants {
         return found;
     }
 
+    /** Shows the form that beginners do not guess, on the constant that most likely stands for "no value". */
+    private static String example(List<Symbol.Declared> constants) {
+        List<String> names = constants.stream().map(Symbol::name).toList();
+        String name = names.stream().filter(each -> each.matches("(?i:none|null|nil|nothing)|No[A-Z]\\w*")).findFirst().orElse(names.get(0));
+        return ": CONSTANT " + name + " = " + name + " makes it a model value, which differs from all other values;"
+                + " a number, a string or a set can stand on the right too";
+    }
+
     private static Finding missing(List<Symbol.Declared> constants, LoadRequest request) {
         String file = request.configuration().file();
         String config = file.isEmpty() ? "a configuration (--cfg FILE)" : file;
@@ -128,7 +136,7 @@ public final class Constants {
         String remedy = switch (request.tool()) {
             case GRADING -> "Declare only the constants of the lab's examples";
             case EXPLORATION -> "Add it to the algorithm's constants, or define it";
-            default -> "Add it to " + config + (request.supplier().isEmpty() ? ""
+            default -> "Add it to " + config + (request.supplier().isEmpty() ? example(constants)
                     : ", or under \"constants\" of a trace or a mapping; with Tracer, call constant or constantOfLogged");
         };
         return Finding.of(FindingKind.MISSING_CONSTANT, Place.of(constants.get(0).position()),

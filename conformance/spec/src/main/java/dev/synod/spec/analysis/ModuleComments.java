@@ -1,6 +1,7 @@
 package dev.synod.spec.analysis;
 
 import dev.synod.spec.finding.PlusCalPlace;
+import dev.synod.spec.index.ModuleIndex;
 import dev.synod.spec.pluscal.PlusCalModule;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
@@ -24,7 +25,6 @@ public final class ModuleComments {
     private static final Pattern MARK = Pattern.compile("(?i)\\W*(?:BEGIN|END) *TRANSLATION");
     private static final Pattern BRACKET = Pattern.compile("\\(\\*|\\*\\)");
     private static final Pattern HEADER = Pattern.compile("-{4,}\\s*MODULE\\s+\\w+\\s*-{4,}");
-    private static final Pattern BEFORE_DESCRIPTION = Pattern.compile("[\\s-]*(EXTENDS\\s+\\w+(\\s*,\\s*\\w+)*\\s*)?");
 
     private final ResolvedSpec spec;
     private final String text;
@@ -117,7 +117,7 @@ public final class ModuleComments {
         int at = body;
         for (Span span : spans) {
             String between = text.substring(at, span.from());
-            if (!BEFORE_DESCRIPTION.matcher(between).matches() || (!lines.isEmpty() && !between.isBlank())) {
+            if (!mayPrecedeDescription(between) || (!lines.isEmpty() && !between.isBlank())) {
                 break;
             }
             lines.add("");
@@ -125,6 +125,13 @@ public final class ModuleComments {
             at = span.to();
         }
         return String.join("\n", lines).strip().lines().toList();
+    }
+
+    /** Returns whether some code has nothing but lines of dashes and an EXTENDS. */
+    private static boolean mayPrecedeDescription(String code) {
+        ModuleIndex index = ModuleIndex.of(code.replace('-', ' '));
+        // Each name comes after the keyword or a comma.
+        return index.tokens().size() == 2 * index.extended().size();
     }
 
     /** Returns the line on which the comment above a position begins, or else that of the position. */

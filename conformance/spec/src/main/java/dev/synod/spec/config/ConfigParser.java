@@ -82,6 +82,16 @@ public final class ConfigParser {
                         + "; define any other value in a module and write " + constant.name().text() + " <- DEFINITION"))).findFirst();
     }
 
+    /** Returns the first negative number. The bundled TLC reads none, and blames a later line. */
+    public static Optional<Problem> negativeNumber(Statements statements) {
+        return statements.constants().stream().filter(constant -> !constant.replaces()).flatMap(constant -> constant.value().stream()
+                .filter(token -> token.text().startsWith("-"))
+                .map(token -> new Problem(token, "the negative number " + token.text() + " in the value of " + constant.name().text(),
+                        "a value without one, which TLC can read; define " + constant.name().text() + "Value == " + constant.valueText()
+                                + " in a module that extends Integers, and write " + constant.name().text() + " <- "
+                                + constant.name().text() + "Value"))).findFirst();
+    }
+
     private static boolean isKeyword(String word) {
         String keyword = SPELLINGS.getOrDefault(word, word);
         return REQUIRING_A_NAME.contains(keyword) || AT_MOST_ONE.contains(keyword) || LISTS.contains(keyword) || OBSOLETE.contains(keyword);

@@ -1,5 +1,8 @@
 package dev.synod.spec.editing;
 
+import dev.synod.spec.index.Declaration;
+import dev.synod.spec.index.ModuleIndex;
+import dev.synod.spec.index.Tokens;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -13,7 +16,7 @@ public final class Comments {
 
     /** Returns the comment without its delimiters; empty if there is none. */
     public static String of(ModuleIndex index, Declaration declared) {
-        Tokens tokens = index.tokens;
+        Tokens tokens = index.tokens();
         int first = tokens.at(declared.whole().start());
         if (first < 0 || tokens.start(first) != declared.whole().start()) {
             // It stands in a PlusCal algorithm, which is itself a comment.
@@ -30,7 +33,7 @@ public final class Comments {
     }
 
     private static String gap(ModuleIndex index, int token) {
-        return index.text().substring(index.tokens.end(token), index.tokens.start(token + 1)).replace("\r", "");
+        return index.text().substring(index.tokens().end(token), index.tokens().start(token + 1)).replace("\r", "");
     }
 
     private static String plain(String comment) {

@@ -1,7 +1,11 @@
 package dev.synod.spec.editing;
 
-import dev.synod.spec.editing.Declaration.Kind;
-import dev.synod.spec.editing.Declaration.Span;
+import dev.synod.spec.index.Declaration;
+import dev.synod.spec.index.Declaration.Kind;
+import dev.synod.spec.index.Declaration.Span;
+import dev.synod.spec.index.ModuleIndex;
+import dev.synod.spec.index.Tokens;
+import dev.synod.spec.pluscal.PlusCalSource;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,7 +34,7 @@ public final class Navigation {
         this.sources = sources;
         this.file = file;
         index = sources.index(file);
-        tokens = index.tokens;
+        tokens = index.tokens();
         folders = sources.folders(module);
         globals = names(module, true);
     }
@@ -39,13 +43,16 @@ public final class Navigation {
         sources = module.sources;
         file = module.file;
         index = algorithm;
-        tokens = algorithm.tokens;
+        tokens = algorithm.tokens();
         folders = module.folders;
         globals = module.globals;
     }
 
     private Optional<Navigation> algorithm() {
-        return index.algorithm().map(algorithm -> new Navigation(this, algorithm));
+        PlusCalSource source = new PlusCalSource(index.text());
+        // The blanks keep the offsets of the module.
+        return source.start().map(start -> ModuleIndex.ofAlgorithm(index.file(), " ".repeat(start) + source.algorithm()))
+                .map(algorithm -> new Navigation(this, algorithm));
     }
 
     /** Returns the navigation of the PlusCal algorithm if an offset is in it, and otherwise this one. */
@@ -57,7 +64,7 @@ public final class Navigation {
         ModuleIndex read = sources.index(module);
         Stream<Declaration> own = read.declarations().stream()
                 .filter(name -> name.scope() == null && name.kind() != Kind.MODULE && (withLocal || name.exported()));
-        Stream<Declaration> imported = read.imports.stream().filter(used -> !used.named() && (withLocal || used.exported()))
+        Stream<Declaration> imported = read.imports().stream().filter(used -> !used.named() && (withLocal || used.exported()))
                 .flatMap(used -> exported(used.module()).stream().filter(name -> !used.instance() || !isParameter(name)));
         return Stream.concat(own, imported).distinct().toList();
     }
@@ -91,11 +98,11 @@ public final class Navigation {
         String name = tokens.text(token);
         if (token < 0 || tokens.is(token - 1, "[", ",") && tokens.is(token + 1, "|->", ":") && declaredAt(token).isEmpty()) {
             return Optional.empty();
-        } else if (index.imports.stream().anyMatch(used -> used.token() == token)) {
+        } else if (index.imports().stream().anyMatch(used -> used.token() == token)) {
             return module(name);
         }
-        Stream<Declaration> candidates = !tokens.is(token + 1, "<-") || index.imports.isEmpty() ? visible(token - 1, tokens.start(token))
-                : index.imports.stream().filter(used -> used.token() < token).reduce((earlier, later) -> later).stream()
+        Stream<Declaration> candidates = !tokens.is(token + 1, "<-") || index.imports().isEmpty() ? visible(token - 1, tokens.start(token))
+                : index.imports().stream().filter(used -> used.token() < token).reduce((earlier, later) -> later).stream()
                         .flatMap(used -> exported(used.module()).stream());
         return declaredAt(token).or(() -> candidates.filter(each -> each.name().equals(name)).findFirst());
     }

@@ -2,6 +2,7 @@ package dev.synod.spec.editing;
 
 import dev.synod.files.OutputFile;
 import dev.synod.spec.config.SourceText;
+import dev.synod.spec.index.ModuleIndex;
 import dev.synod.spec.library.BundledModules;
 import dev.synod.spec.sany.JarModules;
 import dev.synod.spec.sany.ModuleFiles;
@@ -192,7 +193,7 @@ public final class Sources {
             }
             ModuleIndex index = index(file);
             texts.put(file, index.text());
-            index.imports.forEach(used -> find(used.module(), folders).ifPresent(waiting::add));
+            index.imports().forEach(used -> find(used.module(), folders).ifPresent(waiting::add));
             if (proofs) {
                 // The prover also reads a module's companion, and tests theorems on its models.
                 String name = file.getFileName().toString().replaceFirst("\\.tla$", "");

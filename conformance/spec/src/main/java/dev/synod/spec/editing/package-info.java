@@ -1,4 +1,4 @@
-/** Modules that are being edited: their unsaved texts, snapshots of them for the checkers, and an index of names that needs no parse. */
+/** Modules that are being edited: their unsaved texts, snapshots of them for the checkers, and navigation by name. */
 @API(status = API.Status.INTERNAL)
 package dev.synod.spec.editing;
 

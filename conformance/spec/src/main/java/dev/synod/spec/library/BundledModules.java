@@ -1,5 +1,7 @@
 package dev.synod.spec.library;
 
+import dev.synod.spec.index.Declaration.Span;
+import dev.synod.spec.index.ModuleIndex;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -18,7 +20,6 @@ public final class BundledModules {
     private static final List<String> REEXPORTING = List.of("FiniteSetsExt", "Functions", "Graphs", "Relation", "SequencesExt",
             "VectorClocks");
     private static final Pattern CLASH = Pattern.compile("already defined|already declared|Multiply-defined|Incompatible multiple");
-    private static final Pattern EXTENDS = Pattern.compile("(?m)^EXTENDS (.*)$");
     private static final String EXTENSION = ".tla";
     private static final List<String> NAMES = List.of(
             // The proof system's
@@ -68,8 +69,14 @@ public final class BundledModules {
      * did so, and specifications written for them define names such as {@code Max} or {@code Range} themselves.
      */
     public static byte[] withPrivateImports(String module) {
-        return EXTENDS.matcher(new String(bytes(module).orElseThrow(), StandardCharsets.UTF_8))
-                .replaceFirst(line -> "LOCAL INSTANCE " + line.group(1).replace(", ", " LOCAL INSTANCE ")).getBytes(StandardCharsets.UTF_8);
+        ModuleIndex index = ModuleIndex.of(new String(bytes(module).orElseThrow(), StandardCharsets.UTF_8));
+        List<ModuleIndex.Import> extended = index.imports().stream().filter(each -> !each.instance()).toList();
+        StringBuilder text = new StringBuilder(index.text());
+        if (!extended.isEmpty()) {
+            Span statement = index.span(extended.get(0).token() - 1, extended.get(extended.size() - 1).token());
+            text.replace(statement.start(), statement.end(), "LOCAL INSTANCE " + String.join(" LOCAL INSTANCE ", index.extended()));
+        }
+        return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
     /** Returns whether an error of the parser says that a name is defined twice. */

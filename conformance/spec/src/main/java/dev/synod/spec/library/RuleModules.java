@@ -1,5 +1,7 @@
 package dev.synod.spec.library;
 
+import dev.synod.spec.index.Declaration;
+import dev.synod.spec.index.ModuleIndex;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,8 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -26,8 +26,6 @@ public final class RuleModules {
             "any-raft/RaftRules", "any-raft/AnyRaft", "any-raft/RaftWithClients");
 
     private static final List<String> OPTIONAL = List.of("Learner", "AtLeastOnce", "FirstIndex");
-    private static final Pattern COMMENT = Pattern.compile("\\\\\\*.*");
-    private static final Pattern VARIABLES = Pattern.compile("(?m)^VARIABLES?\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
     private static final Map<String, List<String>> DECLARED = new ConcurrentHashMap<>();
 
     private RuleModules() {
@@ -53,8 +51,7 @@ public final class RuleModules {
 
     /** A resolved specification no longer has the variables of its instances, so they are read from the text. */
     private static List<String> variables(String spec) {
-        String text = COMMENT.matcher(new String(bytes(spec), StandardCharsets.UTF_8)).replaceAll("");
-        return VARIABLES.matcher(text).results().flatMap(list -> Stream.of(list.group(1).split("[\\s,]+"))).toList();
+        return ModuleIndex.of(new String(bytes(spec), StandardCharsets.UTF_8)).names(Declaration.Kind.VARIABLE);
     }
 
     /** Returns the text of one of {@link #SPECS}. */

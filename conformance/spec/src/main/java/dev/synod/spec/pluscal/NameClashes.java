@@ -4,7 +4,9 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
 import dev.synod.spec.finding.Severity;
+import dev.synod.spec.index.ModuleIndex;
 import dev.synod.tlc.TlaSource;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,13 +55,14 @@ final class NameClashes {
         for (int index = 0; index < parts.size(); index++) {
             declare(parts.get(index), renamed.get(index));
         }
-        algorithm = new WrittenText(file, "\n".repeat(module.firstLine() - 1) + module.source.algorithm(), 0);
+        algorithm = new WrittenText(file,
+                ModuleIndex.ofAlgorithm(Path.of(""), "\n".repeat(module.firstLine() - 1) + module.source.algorithm()), 0);
         Span stored = module.translation.orElse(new Span(module.start, module.start));
         StringBuilder own = new StringBuilder(TlaSource.ofModule(module.ascii.text));
         own.replace(stored.from(), stored.to(), WrittenText.blank(own.substring(stored.from(), stored.to())));
-        modules.add(new WrittenText(file, own.toString(), Math.min(stored.to(), own.length())));
+        modules.add(new WrittenText(file, ModuleIndex.of(own.toString()), Math.min(stored.to(), own.length())));
         extending.forEach((other, text) ->
-                modules.add(new WrittenText(other, TlaSource.ofModule(new AsciiText(text).text), 0)));
+                modules.add(new WrittenText(other, ModuleIndex.of(TlaSource.ofModule(new AsciiText(text).text)), 0)));
     }
 
     /** Collects the declarations of a part. Its tree has the same shape before and after the renaming. */
@@ -120,9 +123,6 @@ final class NameClashes {
     /** Finds the uses of a label as a value of pc, and of a variable or an action outside the algorithm. */
     private List<Place> inFormulas(List<Declaration> clash) {
         List<Place> uses = new ArrayList<>();
-        if (knows(algorithm.text(), clash) || modules.stream().anyMatch(each -> knows(each.text(), clash))) {
-            return uses;
-        }
         List<Declaration> labels = ofKind(clash, LABEL);
         if (labels.stream().anyMatch(Declaration::isRenamed)) {
             String string = '"' + clash.get(0).name + '"';
@@ -138,7 +138,7 @@ final class NameClashes {
     private RenamedUses usesOf(List<Declaration> clash) {
         List<String> renamed = clash.stream().filter(Declaration::isRenamed).flatMap(this::identifiers).toList();
         List<String> keeping = clash.stream().flatMap(this::identifiers).filter(id -> !renamed.contains(id)).toList();
-        return new RenamedUses(clash.get(0).name, keeping, renamed, algorithm, modules);
+        return new RenamedUses(clash.get(0).name, keeping, renamed, formula -> knows(formula, clash), algorithm, modules);
     }
 
     /** Returns the identifiers of the processes that have a declaration: as their own, in a procedure, or globally. */
@@ -149,7 +149,7 @@ final class NameClashes {
                 .map(process -> tokens(process.nodes("id").flatMap(PlusCalTree::all)));
     }
 
-    /** Whoever writes one of the new names has seen the translation, and knows what the old one means. */
+    /** A formula with one of the new names was written for the translation. That says nothing of other formulas. */
     private static boolean knows(String text, List<Declaration> clash) {
         return clash.stream().filter(Declaration::isRenamed)
                 .anyMatch(one -> WrittenText.word(one.translated).matcher(text).find());

@@ -1,12 +1,18 @@
 package dev.synod.spec.pluscal;
 
+import dev.synod.spec.index.Declaration;
+import dev.synod.spec.index.DefinitionText;
+import dev.synod.spec.index.ModuleIndex;
+import dev.synod.spec.index.Tokens;
 import dev.synod.tlc.TlaSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,13 +22,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record PlusCalSource(String text) {
-    private static final Pattern ADDED_LABEL = Pattern.compile("\\bLbl_\\d+(?:\\(self\\))?\\s*==|\\blabelRoot\\b");
+    private static final Pattern ADDED_LABEL = Pattern.compile("Lbl_\\d+");
     private static final Pattern OPTIONS = Pattern.compile("PlusCal\\s*options[^)]*");
     /** With these options the translator writes files and starts TLC. */
     static final Pattern RUNS_TLC = Pattern.compile("-?\\b(?:my)?spec\\b[\\s,]*[^\\s,]*");
-    private static final Pattern GENERATED_NAME = Pattern.compile("\\b(?:Init|Next|Spec|vars)\\b");
-    private static final Pattern DEFINITION = Pattern.compile(GENERATED_NAME + "\\s*(?:\\([^()]*\\)\\s*)?==(?!=)");
-    private static final Pattern VARIABLE = Pattern.compile("\\bVARIABLES?\\b");
+    private static final Set<String> GENERATED_NAMES = Set.of("Init", "Next", "Spec", "vars");
     private static final Pattern START = Pattern.compile("--algorithm|--fair(?!.*--algorithm)");
     private static final Pattern STARTS_COMMENT_OR_LINE = Pattern.compile("(?m)(?:^|\\(\\*)[^\\w\\n]*?--(?:fair\\b|algorithm)");
     private static final Pattern MARK = Pattern.compile("--algorithm|--fair|(?:BEGIN|END) *TRANSLATION");
@@ -44,6 +48,11 @@ public record PlusCalSource(String text) {
         return START.matcher(text).results().map(MatchResult::start).filter(offset -> !stored.contains(offset));
     }
 
+    /** Returns whether the only algorithm counts as part of the translation, because an earlier comment mentions the first mark. */
+    boolean hasAlgorithmBetweenMarks() {
+        return start().isEmpty() && translation().isPresent() && STARTS_COMMENT_OR_LINE.matcher(text).find();
+    }
+
     /** Returns whether the translator may take other marks than those that are meant. */
     boolean hasSeveralMarks() {
         return starts().count() > 1 || Stream.of(BEGIN, END).anyMatch(mark -> mark.matcher(text).results().count() > 1);
@@ -59,8 +68,11 @@ public record PlusCalSource(String text) {
      * In the second case its behaviour is written by hand, since a translation alone gives those variables no value.
      */
     boolean hasOwnDefinitions() {
-        String code = TlaSource.ofModule(text);
-        return DEFINITION.matcher(code).find() || VARIABLE.matcher(code).find() && !GENERATED_NAME.matcher(code).find();
+        ModuleIndex index = ModuleIndex.of(text);
+        Tokens tokens = index.tokens();
+        boolean usesGenerated = IntStream.range(0, tokens.size()).mapToObj(tokens::text).anyMatch(GENERATED_NAMES::contains);
+        return index.definitions().stream().map(DefinitionText::name).anyMatch(GENERATED_NAMES::contains)
+                || !index.names(Declaration.Kind.VARIABLE).isEmpty() && !usesGenerated;
     }
 
     /**
@@ -104,7 +116,8 @@ public record PlusCalSource(String text) {
 
     /** Returns whether the translation may have been made with the option {@code -label}. */
     boolean hasAddedLabels() {
-        return ADDED_LABEL.matcher(text).find();
+        return text.contains("labelRoot") || text.contains("Lbl_")
+                && ModuleIndex.of(text).definitions().stream().map(DefinitionText::name).anyMatch(ADDED_LABEL.asMatchPredicate());
     }
 
     /** Returns the text without the stored translation, and without options that run programs. It keeps its lines. */

@@ -3,7 +3,7 @@ package dev.synod.spec.pluscal;
 import dev.synod.spec.finding.Place;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,10 +17,11 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param keeping the identifiers, or sets of them, of the processes whose declaration has kept the name
  * @param renamed those of the processes that have a renamed one
+ * @param knowing whether a formula has one of the new names
  */
 @NullMarked
-record RenamedUses(String name, List<String> keeping, List<String> renamed, WrittenText algorithm,
-        List<WrittenText> modules) {
+record RenamedUses(String name, List<String> keeping, List<String> renamed, Predicate<String> knowing,
+        WrittenText algorithm, List<WrittenText> modules) {
     /** An index with at most one more inside, as in {@code [next[p]]}. Its group is the content. */
     private static final String INDEX = "\\[((?:[^\\[\\]]|\\[[^\\[\\]]*])*+)]";
     private static final String PC = "\\bpc\\b'?\\s*(?:" + INDEX + ")?'?";
@@ -49,7 +50,8 @@ record RenamedUses(String name, List<String> keeping, List<String> renamed, Writ
             boolean mayReachPc = readsRenamedPc && (!isData || (comparesWithName && !text.equals(algorithm)));
             // As an index, the string is a process.
             String regex = mayReachPc ? comparison + "|(?<!\\[)" + string : comparison;
-            text.find(regex).filter(use -> !isKept(text, use)).forEach(use -> uses.add(text.place(use.end() - 1)));
+            text.find(regex).filter(use -> !isKept(text, use) && !knowing.test(text.formulaAround(use.start())))
+                    .forEach(use -> uses.add(text.place(use.end() - 1)));
         }
         return uses;
     }
@@ -58,6 +60,7 @@ record RenamedUses(String name, List<String> keeping, List<String> renamed, Writ
     List<Place> asName() {
         String applied = WrittenText.word(name) + "'?(?:" + INDEX + "|\\(([^()]*)\\))";
         return modules.stream().flatMap(text -> text.usesOf(name)
+                .filter(use -> !knowing.test(text.formulaAround(use.start())))
                 .filter(use -> text.find(applied).noneMatch(each -> each.start() == use.start() && isKept(text, each)))
                 .map(use -> text.place(use.start()))).toList();
     }
@@ -70,15 +73,15 @@ record RenamedUses(String name, List<String> keeping, List<String> renamed, Writ
 
     /** A bound name is judged by its set, and a parameter by the arguments of all calls. */
     private boolean isKept(WrittenText text, String process, int offset, int depth) {
-        Optional<MatchResult> binding = text.bindingOf(process, offset);
-        if (binding.isEmpty() || binding.get().group(1) != null) {
-            return allKept(binding.map(quantifier -> quantifier.group(1)).orElse(process), DEPTH);
+        WrittenText.Binder binder = text.bindingOf(process, offset).orElse(null);
+        if (!(binder instanceof WrittenText.Parameter parameter)) {
+            return allKept(binder instanceof WrittenText.Quantifier quantifier ? quantifier.set() : process, DEPTH);
         }
-        String earlierArguments = binding.get().group(3).replaceAll("[^,]+,", "[^,(){<\\\\[]+,").strip();
-        String call = WrittenText.word(binding.get().group(2)) + "(?!\\s*\\([^()]*\\)\\s*==(?!=))"
-                + "(?:\\s*\\(" + earlierArguments + "([^,()]+)[,)])?";
-        List<Boolean> calls = texts().flatMap(caller -> caller.find(call).map(each ->
-                depth > 0 && each.group(1) != null && isKept(caller, each.group(1), each.start(), depth - 1))).toList();
+        String earlierArguments = "[^,(){<\\[]+,".repeat(parameter.position());
+        String call = WrittenText.word(parameter.operator()) + "(?:\\s*\\(" + earlierArguments + "([^,()]+)[,)])?";
+        List<Boolean> calls = texts().flatMap(caller -> caller.find(call).filter(each -> !caller.definesAt(each.start()))
+                .map(each -> depth > 0 && each.group(1) != null
+                        && isKept(caller, each.group(1), each.start(), depth - 1))).toList();
         return !calls.isEmpty() && !calls.contains(false);
     }
 

@@ -3,7 +3,7 @@ package dev.synod.spec.pluscal;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
-import dev.synod.tlc.TlaSource;
+import dev.synod.spec.index.ModuleIndex;
 import dev.synod.tlc.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -114,12 +113,10 @@ public record TranslationCheck(String file, PlusCalModule module) {
         List<String> files = new ArrayList<>(List.of(file));
         for (int next = 0; next < files.size(); next++) {
             String name = files.get(next).replaceAll(".*[/\\\\]|\\.tla$", "");
-            Pattern extendsIt = Pattern.compile("\\bEXTENDS\\s+(?:\\w+\\s*,\\s*)*" + Pattern.quote(name) + "\\b");
-            Pattern instantiatesIt = Pattern.compile("\\bINSTANCE\\s+" + Pattern.quote(name) + "\\b");
             modules.forEach((other, text) -> {
-                String code = TlaSource.ofModule(text);
-                boolean usesIt = extendsIt.matcher(code).find()
-                        || (instantiatesIt.matcher(code).find() && !text.matches("(?s).*--(fair\\s+)?algorithm\\b.*"));
+                boolean hasAlgorithm = text.matches("(?s).*--(fair\\s+)?algorithm\\b.*");
+                boolean usesIt = ModuleIndex.of(text).imports().stream()
+                        .anyMatch(used -> used.module().equals(name) && !(used.instance() && hasAlgorithm));
                 if (usesIt && found.put(other, text) == null) {
                     files.add(other);
                 }
@@ -129,7 +126,11 @@ public record TranslationCheck(String file, PlusCalModule module) {
     }
 
     private Optional<Finding> stale(boolean fairness) {
-        if (module.source.start().isEmpty()) {
+        if (module.source.hasAlgorithmBetweenMarks()) {
+            long line = module.source.text().substring(0, module.source.begin().orElseThrow().end()).lines().count();
+            return outOfDate("BEGIN TRANSLATION in line " + line + " stands before the algorithm",
+                    FIRST_MARK + ". Reword the comment in line " + line);
+        } else if (module.source.start().isEmpty()) {
             return outOfDate("the module has no algorithm",
                     "Begin it with --algorithm or --fair algorithm. If the module is plain TLA+ now, delete the two marks");
         }

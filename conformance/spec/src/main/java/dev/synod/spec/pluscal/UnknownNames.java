@@ -1,7 +1,7 @@
 package dev.synod.spec.pluscal;
 
+import dev.synod.spec.index.ModuleIndex;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -22,8 +22,7 @@ public final class UnknownNames {
                 .filter(part -> declares(part, name)).findFirst();
         String defined = algorithm.nodes("defs").flatMap(PlusCalTree::all).map(token -> token.text("string"))
                 .collect(Collectors.joining(" ", " ", ""));
-        boolean isInDefineBlock = Pattern.compile(" " + Pattern.quote(name) + " +(?:[(\\[][^=]*)?==")
-                .matcher(defined).find();
+        boolean isInDefineBlock = ModuleIndex.of(defined).definitions().stream().anyMatch(each -> each.name().equals(name));
         boolean isGenerated = isInDefineBlock || owner.isPresent() || declares(algorithm, name)
                 || module.map().filter(map -> map.generates(name)).isPresent();
         if (!isGenerated) {

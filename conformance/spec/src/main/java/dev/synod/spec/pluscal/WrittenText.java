@@ -1,6 +1,9 @@
 package dev.synod.spec.pluscal;
 
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.index.DefinitionText;
+import dev.synod.spec.index.ModuleIndex;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -11,56 +14,90 @@ import org.jspecify.annotations.NullMarked;
  * An algorithm or the formulas of a module, as the user wrote them. Comments and the translation are blanked out, so
  * the lines are those of the file.
  *
+ * @param index     the index of that text
  * @param namesFrom the offset from which the translation's variables and actions are in scope
  */
 @NullMarked
-record WrittenText(String file, String text, int namesFrom) {
+record WrittenText(String file, ModuleIndex index, int namesFrom) {
     /** A word is no name in a string, in {@code r.field}, in {@code [field |-> 1]} or in {@code [field : S]}. */
     private static final Pattern NO_NAME =
             Pattern.compile(PlainStrings.STRING + "|(?<!\\.)\\.\\s*\\w+|[\\[,]\\s*\\w+\\s*(?:\\|->|:(?![>:]))");
-    /** The head of a definition, up to its {@code ==}. */
-    private static final String HEAD = "\\b\\w+\\s*(?:\\([^()]*\\))?\\s*==(?!=)";
+
+    /** What binds a name, and the offset at which that ends. */
+    sealed interface Binder {
+        int end();
+    }
+
+    /** A quantifier such as {@code \A p, q \in S}, with the text of its set. */
+    record Quantifier(String set, int end) implements Binder { }
+
+    /** A parameter of an operator, with its position from 0. */
+    record Parameter(String operator, int position, int end) implements Binder { }
+
+    String text() {
+        return index.text();
+    }
 
     Stream<MatchResult> find(String regex) {
-        return Pattern.compile(regex).matcher(text).results();
+        return Pattern.compile(regex).matcher(text()).results();
     }
 
     /** Returns where a variable or an action of the translation is named. */
     Stream<MatchResult> usesOf(String name) {
-        return word(name).matcher(onlyNames(text)).results().filter(use -> use.start() >= namesFrom);
+        return word(name).matcher(onlyNames(text())).results().filter(use -> use.start() >= namesFrom);
     }
 
     Place place(int offset) {
-        return new Place(file, (int) text.substring(0, offset + 1).lines().count(), 0);
+        return new Place(file, (int) text().substring(0, offset + 1).lines().count(), 0);
     }
 
     /** Returns the bodies of the definitions of a name. */
     Stream<String> definitionsOf(String name) {
-        return find(word(name) + "\\s*==(?!=)((?s:.*?))(?=" + HEAD + "|\\bIN\\b|\\n\\S|\\z)")
-                .map(found -> found.group(1));
+        return index.definitions().stream().filter(each -> each.name().equals(name) && each.parameters().isEmpty())
+                .map(each -> index.text(each.body()));
+    }
+
+    /** Returns whether the name of a definition begins at an offset. */
+    boolean definesAt(int offset) {
+        return index.definitions().stream().anyMatch(each -> each.at().start() == offset);
+    }
+
+    /** Returns the formula around an offset: the whole definition, or else the line. */
+    String formulaAround(int offset) {
+        int lineEnd = (text() + "\n").indexOf('\n', offset);
+        return index.definitions().stream().filter(each -> each.contains(offset)).findFirst()
+                .map(each -> index.text(each.body()))
+                .orElseGet(() -> text().substring(text().lastIndexOf('\n', offset) + 1, lineEnd));
     }
 
     /**
-     * Returns what binds a name {@code p} at an offset. For {@code \A p, q \in S}, group 1 is {@code S}. For
-     * {@code Op(a, p) ==}, group 2 is {@code Op} and group 3 has the parameters before {@code p}. Scopes are not
-     * known here, so the result is empty if a binder of another form may have taken over the name.
+     * Returns what binds a name at an offset. Scopes are not known here, so the result is empty if a binder of another
+     * form may have taken over the name.
      */
-    Optional<MatchResult> bindingOf(String name, int offset) {
+    Optional<Binder> bindingOf(String written, int offset) {
+        String name = written.strip();
         String quantified = "(?:\\s*,\\s*\\w+)*\\s*\\\\in\\b([^:|]*?)(?=:|\\||(?:,\\s*\\w+\\s*)+\\\\in\\b)";
-        String parameter = "\\b(\\w+)\\s*\\(([\\w\\s,]*?)" + word(name.strip()) + "[\\w\\s,]*\\)\\s*==(?!=)";
-        int definition = find("(?m)^" + HEAD).mapToInt(MatchResult::start).filter(at -> at <= offset).max().orElse(0);
-        return find(word(name.strip()) + quantified + "|" + parameter)
-                .filter(binding -> binding.start() >= definition && binding.end() <= offset)
-                .reduce((earlier, later) -> later)
-                .filter(binding -> !isBoundAgain(word(name.strip()), binding.end(), offset));
+        int definition = index.definitions().stream().filter(DefinitionText::topLevel)
+                .mapToInt(each -> each.head().start()).filter(at -> at <= offset).max().orElse(0);
+        Stream<Binder> quantifiers = find(word(name) + quantified).filter(found -> found.start() >= definition)
+                .map(found -> new Quantifier(found.group(1), found.end()));
+        Stream<Binder> parameters = index.definitions().stream()
+                .filter(each -> each.head().start() >= definition && each.parameters().contains(name))
+                .map(each -> new Parameter(each.name(), each.parameters().indexOf(name), each.head().end()));
+        return Stream.concat(quantifiers, parameters).filter(binder -> binder.end() <= offset)
+                .max(Comparator.comparingInt(Binder::end)).filter(binder -> !isBoundAgain(name, binder.end(), offset));
     }
 
     /** Looks for a LET, a LAMBDA or a tuple that binds a name before its use, and for {@code {e : p \in S}}. */
-    private boolean isBoundAgain(Pattern name, int from, int use) {
-        String before = name + "(?:\\s*==|[\\w\\s,]*>>\\s*\\\\in\\b)|\\bLAMBDA\\b[\\w\\s,]*" + name;
+    private boolean isBoundAgain(String bound, int from, int use) {
+        String text = text();
+        Pattern name = word(bound);
+        boolean isDefined = index.definitions().stream()
+                .anyMatch(each -> each.name().equals(bound) && from <= each.at().start() && each.head().end() <= use);
+        String before = name + "[\\w\\s,]*>>\\s*\\\\in\\b|\\bLAMBDA\\b[\\w\\s,]*" + name;
         String after = "(?:[^:{}]++|\\{[^{}]*+})*+:(?:[^:{}]*[,<])?\\s*" + name + "[\\w\\s,>]*\\\\in\\b";
         boolean isInSet = balance(text.substring(from, use)) > 0;
-        return Pattern.compile(before).matcher(text).region(from, use).find()
+        return isDefined || Pattern.compile(before).matcher(text).region(from, use).find()
                 || (isInSet && Pattern.compile(after).matcher(text).region(use, text.length()).lookingAt());
     }
 

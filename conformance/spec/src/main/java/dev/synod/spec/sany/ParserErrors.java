@@ -7,7 +7,10 @@ import dev.synod.spec.source.WrittenColumns;
 import dev.synod.tlc.TlaSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,12 +33,20 @@ public final class ParserErrors {
         for (Matcher error = SEMANTIC.matcher(listed); error.find();) {
             Place place = new Place(error.group(5) + ".tla", number(error, 1), number(error, 2),
                     new Place.End(number(error, 3), number(error, 4)));
-            // SANY reports an unknown operator symbol twice.
-            if (!error.group(6).startsWith("Couldn't resolve") || errors.stream().noneMatch(known -> known.place().equals(place))) {
+            // SANY reports an unknown operator symbol twice: at the symbol, and at the expression around it.
+            if (!error.group(6).startsWith("Couldn't resolve") || errors.stream().noneMatch(known -> isWithin(known.place(), place))) {
                 errors.add(Finding.of(FindingKind.SEMANTIC_ERROR, place, SemanticWording.of(sentence(error.group(6))), ""));
             }
         }
-        return errors.stream().distinct().toList();
+        // One EXTENDS corrects every use of a standard module's operators, so the first use stands for all.
+        Set<List<String>> missing = new HashSet<>();
+        return errors.stream().distinct().filter(error -> Remedies.missingModule(error.message())
+                .map(module -> missing.add(List.of(error.place().file(), module))).orElse(true)).toList();
+    }
+
+    private static boolean isWithin(Place inner, Place outer) {
+        Place.End end = Objects.requireNonNull(outer.end());
+        return inner.file().equals(outer.file()) && outer.line() <= inner.line() && inner.line() <= end.line();
     }
 
     /** Returns an error to which SANY gives no place, at the first mention in a file of the module that it names. */

@@ -4,6 +4,10 @@ import dev.synod.spec.config.SourceText;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.index.Declaration;
+import dev.synod.spec.index.Declaration.Kind;
+import dev.synod.spec.index.ModuleIndex;
+import dev.synod.spec.index.Tokens;
 import dev.synod.spec.pluscal.PlusCalModule;
 import dev.synod.spec.pluscal.UnknownNames;
 import dev.synod.tlc.TlaSource;
@@ -12,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -22,8 +27,6 @@ import org.jspecify.annotations.NullMarked;
 public final class Remedies {
     private static final Pattern UNKNOWN =
             Pattern.compile("Unknown operator: `(.+)'|Could not find declaration or definition of symbol '(.+)'");
-    private static final Pattern LET_OR_IN = Pattern.compile("\\b(LET|IN)\\b");
-    private static final String PARAMETERS = "\\s*(?:\\([^=]*\\)|\\[[^=]*])?\\s*";
     /** The operators of the standard modules, as SANY spells them. */
     private static final Map<String, String> EXPORTS = Map.of(
             "Naturals", "Nat + - * ^ < > \\leq \\geq % \\div ..",
@@ -63,10 +66,12 @@ public final class Remedies {
             Matcher qualified = Pattern.compile("(\\w+)\\s*(?:\\([^!]*\\))?\\s*!\\s*" + Pattern.quote(name) + "\\b")
                     .matcher(line > 0 && line <= code.size() ? code.get(line - 1) : "");
             if (qualified.find()) {
-                return Optional.of(ofInstance(qualified.group(1), name, String.join("\n", code)));
+                return Optional.of(ofInstance(qualified.group(1), name, ModuleIndex.of(text)));
             }
             return algorithm.flatMap(module -> UnknownNames.advice(module, name, line))
-                    .or(() -> misplaced(name, code, line, algorithm)).or(() -> exporter(name)).or(() -> general(message));
+                    .or(() -> misplaced(name, ModuleIndex.of(text), line, algorithm))
+                    .or(() -> exporter(name).map(standard -> "Add " + standard + " to EXTENDS, below the module's first line"))
+                    .or(() -> general(message));
         }
         return general(message);
     }
@@ -75,49 +80,59 @@ public final class Remedies {
         return ParseRemedy.of(message).map(remedy -> Character.toUpperCase(remedy.charAt(0)) + remedy.substring(1));
     }
 
-    private static String ofInstance(String instance, String name, String code) {
-        Matcher module = Pattern.compile("\\b" + instance + PARAMETERS + "(?:==|\u225C)\\s*INSTANCE\\s+(\\w+)").matcher(code);
-        return "Does " + (module.find() ? "module " + module.group(1) + ", of the instance " + instance + "," : instance) + " define "
-                + name + "? An instance gives only its module's definitions that are not LOCAL";
+    private static String ofInstance(String instance, String name, ModuleIndex index) {
+        String subject = index.definitions().stream().filter(each -> each.name().equals(instance) && !each.instantiated().isEmpty())
+                .findFirst().map(each -> "module " + each.instantiated() + ", of the instance " + instance + ",").orElse(instance);
+        return "Does " + subject + " define " + name + "? An instance gives only its module's definitions that are not LOCAL";
     }
 
-    /** Takes the lines without comments. */
-    private static Optional<String> misplaced(String name, List<String> lines, int used, Optional<PlusCalModule> algorithm) {
-        Pattern defined = Pattern.compile("\\s*(?:LOCAL\\s+)?" + Pattern.quote(name) + PARAMETERS + "(==|\u225C).*");
-        Pattern declared = Pattern.compile("\\s*(CONSTANT|VARIABLE)S?\\s+(\\w+\\s*,\\s*)*" + Pattern.quote(name) + "\\b");
-        boolean inTranslation = algorithm.filter(module -> module.isTranslation(used)).isPresent();
-        long openLets = 0;
-        for (int line : IntStream.rangeClosed(1, lines.size()).toArray()) {
-            if (algorithm.isPresent() && algorithm.get().isTranslation(line)) {
+    private static Optional<String> misplaced(String name, ModuleIndex index, int used, Optional<PlusCalModule> algorithm) {
+        IntPredicate isTranslation = line -> algorithm.filter(module -> module.isTranslation(line)).isPresent();
+        for (Declaration declaration : index.declarations()) {
+            boolean defines = declaration.kind() == Kind.OPERATOR;
+            boolean declares = declaration.kind() == Kind.CONSTANT || declaration.kind() == Kind.VARIABLE;
+            if (!declaration.name().equals(name) || !defines && !declares) {
                 continue;
             }
-            String text = lines.get(line - 1);
-            boolean defines = openLets <= 0 && defined.matcher(text).matches();
-            boolean declares = text.matches("\\s*(CONSTANT|VARIABLE).*")
-                    && declared.matcher(String.join("\n", lines.subList(line - 1, lines.size()))).lookingAt();
-            if (line > used) {
-                // A name in a later LET is another one.
-                openLets += LET_OR_IN.matcher(text).results().mapToInt(word -> word.group().equals("LET") ? 1 : -1).sum();
-                openLets = Math.max(0, openLets);
+            int line = lineOf(index, declaration.at().start());
+            if (isTranslation.test(line)) {
+                continue;
             }
-            if (line > used && (defines || declares)) {
-                return Optional.of(name + " is " + (defines ? "defined" : "declared") + " only in line " + line
-                        + (inTranslation ? ". Can that be moved above the algorithm" + (defines ? ", or into its define block?" : "?")
-                                : ". Can that be moved above its first use?"));
+            // A name in a LET is another one, unless the use is in that LET too.
+            boolean isMeant = declaration.scope() == null || isInLetAround(index, declaration, used);
+            if (line > used && isMeant) {
+                return Optional.of(name + " is " + (defines ? "defined" : "declared") + " only in line " + line + (isTranslation.test(used)
+                        ? ". Can that be moved above the algorithm" + (defines ? ", or into its define block?" : "?")
+                        : ". Can that be moved above its first use?"));
             }
-            // The lines that continue a definition are indented.
-            if (defines && !inTranslation && used <= lines.size()
-                    && lines.subList(line, used).stream().allMatch(next -> next.matches("|\\s.*"))
-                    && !Character.isWhitespace(lines.get(line - 1).charAt(0))) {
+            if (defines && declaration.scope() == null && !isTranslation.test(used) && used <= lineOf(index, declaration.whole().end())) {
                 return Optional.of(name + " is used in its own definition. Is another name meant, or does it need RECURSIVE?");
             }
         }
         return Optional.empty();
     }
 
+    /** Returns whether the innermost LET around a declaration begins in or before a line. */
+    private static boolean isInLetAround(ModuleIndex index, Declaration declaration, int line) {
+        Tokens tokens = index.tokens();
+        int name = tokens.at(declaration.at().start());
+        int let = IntStream.range(0, name).filter(i -> tokens.is(i, "LET") && tokens.partner(i) > name).max().orElse(-1);
+        return let >= 0 && lineOf(index, tokens.start(let)) <= line;
+    }
+
+    private static int lineOf(ModuleIndex index, int offset) {
+        return 1 + (int) index.text().substring(0, offset).chars().filter(character -> character == '\n').count();
+    }
+
+    /** Returns the standard module with the operator that an error calls unknown; empty for any other error. */
+    static Optional<String> missingModule(String message) {
+        Matcher unknown = UNKNOWN.matcher(message);
+        return unknown.find() ? exporter(unknown.group(unknown.start(1) < 0 ? 2 : 1)) : Optional.empty();
+    }
+
     private static Optional<String> exporter(String name) {
         return EXPORTS.entrySet().stream().filter(exports -> List.of(exports.getValue().split(" ")).contains(name)).findAny()
-                .map(exports -> "Add " + exports.getKey() + " to EXTENDS, below the module's first line");
+                .map(Map.Entry::getKey);
     }
 
     static List<String> lines(Path file) {

@@ -1,7 +1,6 @@
 package dev.synod.spec.source;
 
 import dev.synod.spec.config.SourceText;
-import dev.synod.tlc.TlaSource;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -68,12 +67,12 @@ public record ModuleText(Optional<String> rewritten, Map<String, String> appende
 
     /** Returns whether the file's encoding matters only to comments. */
     private static boolean sameCode(String text, String plain) {
-        return text.equals(plain) || TlaSource.ofModule(text).strip().equals(TlaSource.ofModule(plain).strip());
+        return text.equals(plain) || CodeText.ofModule(text).strip().equals(CodeText.ofModule(plain).strip());
     }
 
     /** Returns the module at the start of a text, up to its end, with blanks for comments and the contents of strings. */
     private static String code(String text) {
-        String code = withoutStrings(TlaSource.withoutComments(text));
+        String code = withoutStrings(CodeText.withoutComments(text));
         Matcher boundary = BOUNDARY.matcher(code);
         int depth = 0;
         while (boundary.find()) {

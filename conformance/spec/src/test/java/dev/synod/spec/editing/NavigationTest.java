@@ -2,6 +2,7 @@ package dev.synod.spec.editing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.spec.index.Declaration;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;

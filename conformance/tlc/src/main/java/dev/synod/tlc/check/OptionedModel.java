@@ -9,11 +9,12 @@ import dev.synod.spec.config.Statements;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.index.Declaration;
+import dev.synod.spec.index.ModuleIndex;
 import dev.synod.spec.pluscal.PlusCalModule;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.ForeignFiles;
 import dev.synod.tlc.ModuleScan;
-import dev.synod.tlc.TlaSource;
 import dev.synod.tlc.expected.OwnDeadlock;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.ExpectedResult;
@@ -31,7 +32,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -46,8 +46,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record OptionedModel(Model given, Model model, TlcOptions options) {
     private static final String UNSET = PlusCalTranslation.DEFAULT_INIT_VALUE;
-    private static final Pattern DECLARED = Pattern.compile("\\bCONSTANTS?\\s+(?:\\w+\\s*,\\s*)*" + UNSET + "\\b");
-    private static final Pattern DEFINED = Pattern.compile("\\b" + UNSET + "\\s*==(?!=)");
 
     static OptionedModel of(Model given, TlcOptions ofCheck, CheckSettings settings) throws IOException {
         Path source = given.config().source();
@@ -78,13 +76,16 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
 
     /** Returns whether PlusCal's constant for variables without an initial value is declared, and has no value. */
     private static boolean lacksDefaultInitValue(Model model, CheckSettings settings) throws IOException {
-        StringBuilder code = new StringBuilder();
+        List<ModuleIndex> mentioning = new ArrayList<>();
         for (Path module : ModuleScan.files(model.module(), settings.library())) {
             String text = Files.isRegularFile(module) ? SourceText.read(module) : "";
             String parsed = PlusCalModule.completed(text, text);
-            code.append(parsed.contains(UNSET) ? TlaSource.ofModule(parsed) : "");
+            if (parsed.contains(UNSET)) {
+                mentioning.add(ModuleIndex.of(parsed));
+            }
         }
-        return DECLARED.matcher(code).find() && !DEFINED.matcher(code).find()
+        return mentioning.stream().anyMatch(index -> index.names(Declaration.Kind.CONSTANT).contains(UNSET))
+                && mentioning.stream().noneMatch(index -> index.definition(UNSET).isPresent())
                 && ConfigParser.parse(model.config().text()).constants().stream().noneMatch(given -> given.name().text().equals(UNSET));
     }
 

@@ -1,13 +1,14 @@
 package dev.synod.tlc.check;
 
 import dev.synod.spec.config.SourceText;
+import dev.synod.spec.index.DefinitionText;
+import dev.synod.spec.index.ModuleIndex;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,17 +20,11 @@ import java.util.regex.Pattern;
 
 /**
  * Finds the property to which a place in an error message belongs: the place lies in the property's definition, or in a
- * definition that this one uses. It is read off the text, of which only the definitions that begin a line are understood.
+ * definition that this one uses. It is read off the text, without resolving names.
  * So it serves only where the resolved form is not available.
  */
 final class PropertyPlace {
     private static final Pattern PLACE = Pattern.compile("line (\\d+), col .* of module (\\w+)");
-    /** The head of a definition at the beginning of a line, or a word by which a LET or another part of the module begins or ends. */
-    private static final Pattern BOUNDARY = Pattern.compile("(?m)^[ \\t]*(?:LOCAL\\s+)?(?<name>\\w+)\\s*"
-            + "(?:\\([^=\\n]*\\)|\\[[^=\\n]*\\])?\\s*==(?!=)"
-            + "|\\b(?:LET|IN|THEOREM|LEMMA|COROLLARY|PROPOSITION|ASSUME|ASSUMPTION|AXIOM|USE|HIDE)\\b|-{4,}|={2,}");
-    private static final Pattern EXTENDS = Pattern.compile("\\bEXTENDS\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
-    private static final Pattern INSTANCE = Pattern.compile("\\s*INSTANCE\\s+(\\w+)");
     /** A name, with the instance's name before it where there is one, such as {@code V!Spec} or {@code V(s)!Spec}. */
     private static final Pattern NAME = Pattern.compile("\\b(?:(\\w+)\\s*(?:\\([^()]*\\))?\\s*!\\s*)?(\\w+)");
 
@@ -39,7 +34,7 @@ final class PropertyPlace {
 
     private final Map<String, Module> modules = new HashMap<>();
 
-    private record Definition(String module, String name, int first, int last, String body) {}
+    private record Definition(String module, String name, int first, int last, String body, String instantiated) {}
 
     private record Module(List<String> extended, Map<String, Definition> definitions) {}
 
@@ -131,32 +126,12 @@ final class PropertyPlace {
     }
 
     private static Module module(String name, String text) {
-        List<String> extended = new ArrayList<>();
-        Matcher extending = EXTENDS.matcher(text);
-        if (extending.find()) {
-            extended.addAll(List.of(extending.group(1).split("\\s*,\\s*")));
-        }
+        ModuleIndex index = ModuleIndex.of(text);
         Map<String, Definition> definitions = new HashMap<>();
-        Matcher matcher = BOUNDARY.matcher(text);
-        String defined = null;
-        int from = 0;
-        int body = 0;
-        int lets = 0;
-        while (matcher.find()) {
-            if (matcher.group().equals("LET") || matcher.group().equals("IN")) {
-                lets += matcher.group().equals("LET") ? 1 : -1;
-            } else if (lets <= 0) {
-                if (defined != null) {
-                    String formula = text.substring(body, matcher.start());
-                    definitions.put(defined, new Definition(name, defined, lineOf(text, from),
-                            lineOf(text, body + formula.stripTrailing().length()), formula));
-                }
-                defined = matcher.group("name");
-                from = matcher.start();
-                body = matcher.end();
-            }
-        }
-        return new Module(extended, definitions);
+        index.definitions().stream().filter(DefinitionText::topLevel).forEach(each -> definitions.put(each.name(),
+                new Definition(name, each.name(), lineOf(text, each.head().start()), lineOf(text, each.body().end()),
+                        index.text(each.body()), each.instantiated())));
+        return new Module(index.extended(), definitions);
     }
 
     private static int lineOf(String text, int offset) {
@@ -182,8 +157,7 @@ final class PropertyPlace {
             } else {
                 String used = matcher.group(2);
                 visible(definition.module(), matcher.group(1), new HashSet<>())
-                        .map(instance -> INSTANCE.matcher(instance.body())).filter(Matcher::lookingAt)
-                        .ifPresent(instance -> reach(instance.group(1), used, reached));
+                        .ifPresent(instance -> reach(instance.instantiated(), used, reached));
             }
         }
     }

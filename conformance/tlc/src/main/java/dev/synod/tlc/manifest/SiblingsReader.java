@@ -1,6 +1,8 @@
 package dev.synod.tlc.manifest;
 
 import dev.synod.spec.config.SourceText;
+import dev.synod.spec.index.Declaration.Kind;
+import dev.synod.spec.index.ModuleIndex;
 import dev.synod.spec.pluscal.Renewal;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.UnusableInputException;
@@ -21,7 +23,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -76,9 +77,6 @@ public final class SiblingsReader {
     private static final Set<String> EXPLORER_KEYS = Set.of(DEEP, ModelFields.RUNTIME, ModelFields.WORKERS,
             ModelFields.DISTINCT_STATES, ModelFields.TOTAL_STATES, ModelFields.STATE_DEPTH);
     private static final Pattern WORD = Pattern.compile("[A-Za-z]\\w*");
-    private static final Pattern DEFINED = Pattern.compile("(?m)^[ \\t]*(?:LOCAL[ \\t]+)?(\\w+)[ \\t]*(?:\\([^)]*\\))?\\s*(?:==(?!=)|\u225C)");
-    private static final Pattern DECLARED = Pattern.compile("\\b(?:CONSTANTS?|VARIABLES?)\\s+(\\w+(?:\\([^)]*\\))?"
-            + "(?:\\s*,\\s*\\w+(?:\\([^)]*\\))?)*)");
     private static final Set<String> STANDARD = Set.of("Nat", "Int", "Real", "STRING", "BOOLEAN", "Infinity", "Seq");
 
     private final Manifest manifest;
@@ -482,17 +480,9 @@ public final class SiblingsReader {
     }
 
     private static Set<String> namesOf(String code) {
+        ModuleIndex index = ModuleIndex.of(code);
         Set<String> names = new HashSet<>();
-        Matcher defined = DEFINED.matcher(code);
-        while (defined.find()) {
-            names.add(defined.group(1));
-        }
-        Matcher declared = DECLARED.matcher(code);
-        while (declared.find()) {
-            for (String name : declared.group(1).replaceAll("\\([^)]*\\)", "").split(",")) {
-                names.add(name.strip());
-            }
-        }
+        Stream.of(Kind.OPERATOR, Kind.CONSTANT, Kind.VARIABLE).map(index::names).forEach(names::addAll);
         return names;
     }
 }

@@ -2,10 +2,12 @@ package dev.synod.tlc.manifest;
 
 import dev.synod.files.OutputFile;
 import dev.synod.spec.config.SourceText;
+import dev.synod.spec.index.Declaration;
+import dev.synod.spec.index.DefinitionText;
+import dev.synod.spec.index.ModuleIndex;
 import dev.synod.spec.pluscal.Renewal;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.ContentHash;
-import dev.synod.tlc.TlaSource;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -165,9 +167,9 @@ final class ToolboxModel {
     /** Returns a variable of a module, or of one that it extends. */
     private static Optional<String> variable(Path module, Set<Path> seen) throws IOException {
         String text = seen.add(module) && Files.isRegularFile(module) ? Renewal.code(SourceText.read(module)) : "";
-        Optional<String> found = Pattern.compile("\\bVARIABLES?\\s+(\\w+)").matcher(text).results().map(own -> own.group(1)).findFirst();
-        Matcher extended = Pattern.compile("\\bEXTENDS\\s+(\\w++(?:\\s*,\\s*\\w++)*+)").matcher(text);
-        for (String name : extended.find() ? extended.group(1).split("\\s*,\\s*") : new String[0]) {
+        ModuleIndex index = ModuleIndex.of(text);
+        Optional<String> found = index.names(Declaration.Kind.VARIABLE).stream().findFirst();
+        for (String name : index.extended()) {
             found = found.isPresent() ? found : variable(module.resolveSibling(name + ".tla"), seen);
         }
         return found;
@@ -200,12 +202,11 @@ final class ToolboxModel {
         Path module = spec;
         String found = "";
         for (String instance : name.substring(0, name.lastIndexOf('!')).split("!", -1)) {
-            Matcher definition = Pattern.compile("\\b" + Pattern.quote(instance) + "\\s*(?:\\([^)]*\\)\\s*)?==\\s*INSTANCE\\s+(\\w+)")
-                    .matcher(Files.isRegularFile(module) ? TlaSource.ofModule(SourceText.read(module)) : "");
-            if (!definition.find()) {
+            found = ModuleIndex.of(Files.isRegularFile(module) ? SourceText.read(module) : "").definition(instance)
+                    .map(DefinitionText::instantiated).orElse("");
+            if (found.isEmpty()) {
                 throw unusable("an override of " + name, "a definition of the instance " + instance + " in " + module.getFileName());
             }
-            found = definition.group(1);
             module = spec.resolveSibling(found + ".tla");
         }
         return found;

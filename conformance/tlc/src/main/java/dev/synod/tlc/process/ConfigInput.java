@@ -47,7 +47,8 @@ final class ConfigInput {
             return Optional.empty();
         }
         Statements statements = ConfigParser.parse(SourceText.read(run.config()));
-        var problem = statements.problem().or(() -> ConfigParser.beyondTlc(statements)).orElse(null);
+        var problem = statements.problem().or(() -> ConfigParser.beyondTlc(statements))
+                .or(() -> ConfigParser.negativeNumber(statements).filter(negative -> tools.isBundled())).orElse(null);
         if (problem == null) {
             return unknownKeyword(tools, statements, run, log);
         }

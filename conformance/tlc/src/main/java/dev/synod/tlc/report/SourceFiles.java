@@ -1,13 +1,16 @@
 package dev.synod.tlc.report;
 
+import dev.synod.spec.config.SourceText;
 import dev.synod.spec.finding.Finding;
+import dev.synod.spec.index.Declaration;
+import dev.synod.spec.index.DefinitionText;
+import dev.synod.spec.index.ModuleIndex;
 import dev.synod.tlc.TlaSource;
 import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.manifest.ModelConfig;
 import dev.synod.tlc.result.Location;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -142,33 +145,17 @@ final class SourceFiles {
                 .orElseGet(() -> wholeLine(file, line));
     }
 
-    /**
-     * Returns where a name is defined: in the root module before others, and nearest to the margin, since a definition inside of
-     * another one is not what a configuration can name.
-     */
+    /** Returns where a name is defined, in the root module before others. A configuration cannot name a definition inside another. */
     Optional<Place> definition(String name) {
-        if (!name.matches("\\w+")) {
-            return Optional.empty();
-        }
-        Pattern definition = Pattern.compile("(?m)^([ \\t]*)(?:LOCAL\\s+)?(" + name + ")\\s*(?:\\([^)]*\\))?\\s*==(?!=)");
         List<Path> files = new ArrayList<>(modules.values());
         files.sort(null);
         files.remove(root);
         files.add(0, root);
         for (Path file : files) {
             String text = text(file);
-            String code = TlaSource.ofModule(text);
-            Matcher found = definition.matcher(code);
-            int least = Integer.MAX_VALUE;
-            int at = -1;
-            while (found.find()) {
-                if (found.group(1).length() < least) {
-                    least = found.group(1).length();
-                    at = found.start(2);
-                }
-            }
-            if (at >= 0) {
-                return Optional.of(new Place(file, Optional.of(region(text, at, at + name.length()))));
+            Optional<Declaration.Span> at = ModuleIndex.of(text).definition(name).map(DefinitionText::at);
+            if (at.isPresent()) {
+                return Optional.of(new Place(file, Optional.of(region(text, at.get().start(), at.get().end()))));
             }
         }
         return Optional.empty();
@@ -195,7 +182,7 @@ final class SourceFiles {
 
     private static String text(Path file) {
         try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            return SourceText.read(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

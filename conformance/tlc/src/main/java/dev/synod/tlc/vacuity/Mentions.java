@@ -4,6 +4,7 @@ import dev.synod.spec.config.ConfigParser;
 import dev.synod.spec.config.SourceText;
 import dev.synod.spec.config.Statements;
 import dev.synod.spec.config.Token;
+import dev.synod.spec.index.ModuleIndex;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaSource;
 import java.io.IOException;
@@ -46,7 +47,8 @@ final class Mentions {
         } else if (fileName.endsWith(".tla") && !fileName.equals(moduleFile)) {
             String code = TlaSource.ofModule(SourceText.read(file));
             // A module that defines the name means its own definition by it, unless it names an instance.
-            boolean defines = has(code, name + "(?=\\s*(?:\\([^()]*\\))?\\s*==(?!=))");
+            boolean defines = code.contains(word)
+                    && ModuleIndex.of(code).definitions().stream().anyMatch(each -> each.name().equals(word));
             return has(code, (defines ? "(?<=!)" : "") + name) && sees(file, moduleFile, folders);
         }
         return false;

@@ -1,7 +1,7 @@
-package dev.synod.spec.editing;
+package dev.synod.spec.index;
 
+import dev.synod.spec.source.CodeText;
 import dev.synod.spec.source.ModuleText;
-import dev.synod.tlc.TlaSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,15 +15,15 @@ import org.jspecify.annotations.NullMarked;
 
 /** The tokens of a text that need not parse. A bracket or LET without a partner does not disturb the others. */
 @NullMarked
-final class Tokens {
+public final class Tokens {
     private static final Pattern HEADER = Pattern.compile("(?<!-)-{4,}+[ \\t]*MODULE\\b");
     private static final Pattern TOKEN = Pattern.compile("\"(?:[^\"\\\\\\n]++|\\\\.)*+\"?|-{4,}|={4,}|==|<(?:\\d+|[*+])>(?!>)\\w*|<<|>>"
             + "|(?<=[\\]>⟩])_|[WS]F_|\\w+|/\\\\|\\\\/|\\\\[a-zA-Z]+|\\([-+./]\\)|<=>|\\|->|->|<-|:>|<:|::?=|[<>/|]=|=[<>|]|\\|-|-\\||~>"
             + "|\\^[+*#]|-\\.|([-+*/^|&%$#@?!.:])\\1{0,2}|\\S");
     private static final Pattern NAME = Pattern.compile("[\\d_]*+[a-zA-Z]\\w*");
     private static final Map<String, String> OPENERS = Map.of(")", "(", "]", "[", "}", "{", ">>", "<<", "IN", "LET");
-    static final String[] POSTFIX = {"^+", "^*", "^#"};
-    static final Set<String> KEYWORDS = Set.of("""
+    public static final String[] POSTFIX = {"^+", "^*", "^#"};
+    public static final Set<String> KEYWORDS = Set.of("""
             ACTION ASSUME ASSUMPTION AXIOM BOOLEAN BY CASE CHOOSE CONSTANT CONSTANTS COROLLARY DEF DEFINE DEFS DOMAIN ELSE ENABLED EXCEPT
             EXTENDS FALSE HAVE HIDE IF IN INSTANCE LAMBDA LEMMA LET LOCAL MODULE NEW OBVIOUS OMITTED ONLY OTHER PICK PROOF PROPOSITION
             PROVE QED RECURSIVE SF_ STATE STRING SUBSET SUFFICES TAKE TEMPORAL THEN THEOREM TRUE UNCHANGED UNION USE VARIABLE VARIABLES
@@ -39,7 +39,7 @@ final class Tokens {
         length = text.length();
         Matcher header = HEADER.matcher(text);
         int from = header.find() ? header.start() : 0;
-        String code = " ".repeat(from) + TlaSource.withoutComments(text.substring(from).replace('\r', '\n'));
+        String code = " ".repeat(from) + CodeText.withoutComments(text.substring(from).replace('\r', '\n'));
         int depth = 0;
         boolean outside = false;
         Matcher found = TOKEN.matcher(code);
@@ -84,24 +84,24 @@ final class Tokens {
         }
     }
 
-    int size() {
+    public int size() {
         return all.size();
     }
 
     /** Returns a token in ASCII; the empty string beyond either end. */
-    String text(int i) {
+    public String text(int i) {
         return i < 0 || i >= size() ? "" : all.get(i).text();
     }
 
-    int start(int i) {
+    public int start(int i) {
         return i >= size() ? length : all.get(i).start();
     }
 
-    int end(int i) {
+    public int end(int i) {
         return i < 0 ? 0 : i >= size() ? length : all.get(i).end();
     }
 
-    boolean is(int i, String... texts) {
+    public boolean is(int i, String... texts) {
         String token = text(i);
         for (String text : texts) {
             if (token.equals(text)) {
@@ -111,30 +111,30 @@ final class Tokens {
         return false;
     }
 
-    boolean isName(int i) {
+    public boolean isName(int i) {
         return NAME.matcher(text(i)).matches() && !KEYWORDS.contains(text(i));
     }
 
-    boolean isLabel(int i) {
+    public boolean isLabel(int i) {
         return text(i).startsWith("<") && text(i).indexOf('>') > 1 && !is(i, "<=>");
     }
 
-    boolean startsLine(int i) {
+    public boolean startsLine(int i) {
         return i >= 0 && i < size() && all.get(i).startsLine();
     }
 
     /** Returns the matching bracket, or else the token itself. */
-    int partner(int i) {
+    public int partner(int i) {
         return partners.getOrDefault(i, i);
     }
 
     /** Returns the next token, skipping all that this one opens. */
-    int after(int i) {
+    public int after(int i) {
         return Math.max(i, partner(i)) + 1;
     }
 
     /** Returns the last token that starts at or before an offset, preferring a name that ends there; -1 if there is none. */
-    int at(int offset) {
+    public int at(int offset) {
         int i = size() - 1;
         while (i >= 0 && start(i) > offset) {
             i--;

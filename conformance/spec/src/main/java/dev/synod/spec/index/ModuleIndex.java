@@ -1,8 +1,7 @@
-package dev.synod.spec.editing;
+package dev.synod.spec.index;
 
-import dev.synod.spec.editing.Declaration.Kind;
-import dev.synod.spec.editing.Declaration.Span;
-import dev.synod.spec.pluscal.PlusCalSource;
+import dev.synod.spec.index.Declaration.Kind;
+import dev.synod.spec.index.Declaration.Span;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -24,25 +23,28 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class ModuleIndex {
     /** A module after EXTENDS or INSTANCE. A named instance brings no names into scope. */
-    record Import(String module, int token, boolean instance, boolean named, boolean exported) { }
+    public record Import(String module, int token, boolean instance, boolean named, boolean exported) { }
 
     private static final String[] THEOREMS = {"THEOREM", "LEMMA", "PROPOSITION", "COROLLARY"};
     private static final String[] ASSUMPTIONS = {"ASSUME", "ASSUMPTION", "AXIOM"};
     private static final String[] PARAMETERS = {"CONSTANT", "CONSTANTS", "VARIABLE", "VARIABLES"};
     private static final String[] BINDERS = {"\\A", "\\E", "\\AA", "\\EE", "\\forall", "\\exists", "CHOOSE", "LAMBDA", "PICK", "TAKE"};
 
-    final Tokens tokens;
-    final List<Import> imports = new ArrayList<>();
+    private final Tokens tokens;
+    private final List<Import> imports = new ArrayList<>();
     private final Path file;
     private final String text;
     private final boolean plusCal;
     private final List<Declaration> declarations = new ArrayList<>();
+    private final List<DefinitionText> definitions = new ArrayList<>();
     /** For the first token of each definition, its {@code ==}. */
     private final Map<Integer, Integer> heads = new HashMap<>();
     /** The first tokens of the module's units. */
     private final BitSet units = new BitSet();
+    private boolean hasReadUnits;
 
-    ModuleIndex(Path file, String text) {
+    /** Indexes the text of a file. */
+    public ModuleIndex(Path file, String text) {
         this(file, text, false);
     }
 
@@ -51,22 +53,85 @@ public final class ModuleIndex {
         this.file = file;
         this.text = text;
         tokens = new Tokens(text);
+        if (!isConfiguration()) {
+            IntStream.range(0, tokens.size()).forEach(this::readImports);
+        }
+    }
+
+    /** Indexes a module, or a part of one, whose file does not matter. */
+    public static ModuleIndex of(String text) {
+        return new ModuleIndex(Path.of(""), text);
+    }
+
+    /** Indexes a PlusCal algorithm, given without the comment around it. */
+    public static ModuleIndex ofAlgorithm(Path file, String algorithm) {
+        return new ModuleIndex(file, algorithm, true);
+    }
+
+    private boolean isConfiguration() {
+        return file.toString().endsWith(".cfg");
+    }
+
+    /** Most callers want only the imports, so the rest is read when it is first asked for. */
+    private synchronized void readUnits() {
+        if (hasReadUnits) {
+            return;
+        }
+        hasReadUnits = true;
         IntStream.range(1, tokens.size()).filter(i -> tokens.is(i, "==")).forEach(this::findHead);
         findUnits();
-        if (!file.toString().endsWith(".cfg")) {
+        if (!isConfiguration()) {
             IntStream.range(0, tokens.size()).forEach(this::read);
         }
     }
 
-    /** Returns the index of the module's PlusCal algorithm, which has the same offsets. */
-    Optional<ModuleIndex> algorithm() {
-        PlusCalSource source = new PlusCalSource(text);
-        return source.start().map(start -> new ModuleIndex(file, " ".repeat(start) + source.algorithm(), true));
+    private void readImports(int i) {
+        if (tokens.is(i, "EXTENDS")) {
+            for (int name = i + 1; tokens.isName(name) && (name == i + 1 || tokens.is(name - 1, ",")); name += 2) {
+                imports.add(new Import(tokens.text(name), name, false, false, true));
+            }
+        } else if (tokens.is(i, "INSTANCE") && tokens.isName(i + 1)) {
+            imports.add(new Import(tokens.text(i + 1), i + 1, true, tokens.is(i - 1, "=="), !tokens.is(i - 1, "LOCAL")));
+        }
+    }
+
+    public Path file() {
+        return file;
+    }
+
+    public Tokens tokens() {
+        return tokens;
+    }
+
+    /** Returns each module after EXTENDS or INSTANCE, in the order of the text. */
+    public List<Import> imports() {
+        return Collections.unmodifiableList(imports);
+    }
+
+    /** Returns the names of the modules after EXTENDS. */
+    public List<String> extended() {
+        return imports.stream().filter(each -> !each.instance()).map(Import::module).toList();
+    }
+
+    /** Returns the definitions of operators and functions, with those inside others, in the order of the text. */
+    public List<DefinitionText> definitions() {
+        readUnits();
+        return Collections.unmodifiableList(definitions);
+    }
+
+    /** Returns the module's own definition of a name. One in a LET or a proof does not count. */
+    public Optional<DefinitionText> definition(String name) {
+        return definitions().stream().filter(each -> each.topLevel() && each.name().equals(name)).findFirst();
+    }
+
+    /** Returns the names of the module's declarations of one kind, without those in a LET or a proof. */
+    public List<String> names(Kind kind) {
+        return declarations().stream().filter(each -> each.kind() == kind && each.scope() == null).map(Declaration::name).toList();
     }
 
     /** Returns the names of the modules that the file declares or imports. */
     public Stream<String> modules() {
-        return Stream.concat(declarations.stream().filter(each -> each.kind() == Kind.MODULE).map(Declaration::name),
+        return Stream.concat(declarations().stream().filter(each -> each.kind() == Kind.MODULE).map(Declaration::name),
                 imports.stream().map(Import::module));
     }
 
@@ -74,11 +139,18 @@ public final class ModuleIndex {
         return text;
     }
 
+    /** Returns a part of the text. */
+    public String text(Span span) {
+        return text.substring(span.start(), span.end());
+    }
+
     public List<Declaration> declarations() {
+        readUnits();
         return Collections.unmodifiableList(declarations);
     }
 
-    boolean hasTheorems() {
+    public boolean hasTheorems() {
+        readUnits();
         return units.stream().anyMatch(i -> tokens.is(i, THEOREMS));
     }
 
@@ -123,10 +195,6 @@ public final class ModuleIndex {
             define(i, sign);
         } else if (tokens.is(i, "MODULE") && tokens.text(i - 1).startsWith("----") && tokens.isName(i + 1)) {
             declare(i + 1, Kind.MODULE, i + 1, null);
-        } else if (tokens.is(i, "EXTENDS")) {
-            listed(i + 1).forEach(name -> imports.add(new Import(tokens.text(name), name, false, false, true)));
-        } else if (tokens.is(i, "INSTANCE") && tokens.isName(i + 1)) {
-            imports.add(new Import(tokens.text(i + 1), i + 1, true, tokens.is(i - 1, "=="), !tokens.is(i - 1, "LOCAL")));
         } else if (tokens.is(i, PARAMETERS) && units.get(i)) {
             Kind kind = tokens.text(i).startsWith("C") ? Kind.CONSTANT : Kind.VARIABLE;
             listed(i + 1).forEach(name -> declare(name, kind, tokens.is(name + 1, "(") ? tokens.partner(name + 1) : name, null));
@@ -152,11 +220,15 @@ public final class ModuleIndex {
         boolean postfix = tokens.is(first + 1, Tokens.POSTFIX);
         int name = infix || postfix ? first + 1 : first;
         int end = next(sign + 1, i -> !stated && (heads.containsKey(i) || startsStep(i)) || plusCal && tokens.is(i, "end"));
+        String instantiated = tokens.is(sign + 1, "INSTANCE") ? tokens.text(sign + 2) : "";
+        if (!stated) {
+            definitions.add(new DefinitionText(tokens.text(name), parameters(first, name, sign), span(name, name), span(first, sign),
+                    new Span(tokens.end(sign), tokens.end(end - 1)), local || units.get(first), instantiated));
+        }
         // The translation declares an algorithm's operators for the whole module.
         if (!plusCal || !units.get(first)) {
             declarations.add(new Declaration(file, tokens.text(name), stated ? Kind.THEOREM : Kind.OPERATOR, span(name, name),
-                    span(first, end - 1), stated || local || units.get(first) ? null : scope(announced(first)), !local,
-                    tokens.is(sign + 1, "INSTANCE") ? tokens.text(sign + 2) : ""));
+                    span(first, end - 1), stated || local || units.get(first) ? null : scope(announced(first)), !local, instantiated));
         }
         Span body = new Span(tokens.start(first), tokens.start(end));
         if (infix || sign == first + 2) {
@@ -164,6 +236,13 @@ public final class ModuleIndex {
         } else if (sign > first + 1) {
             bind(first + 2, body);
         }
+    }
+
+    private List<String> parameters(int first, int name, int sign) {
+        if (tokens.is(name + 1, "[")) {
+            return List.of();
+        }
+        return IntStream.range(first, sign).filter(i -> i != name && tokens.isName(i)).mapToObj(tokens::text).toList();
     }
 
     private void macro(int name) {
@@ -250,7 +329,7 @@ public final class ModuleIndex {
         declarations.add(new Declaration(file, tokens.text(name), kind, span(name, name), span(name, last), scope, true, ""));
     }
 
-    Span span(int first, int last) {
+    public Span span(int first, int last) {
         return new Span(tokens.start(first), tokens.end(last));
     }
 }

@@ -1,4 +1,4 @@
-package dev.synod.spec.editing;
+package dev.synod.spec.index;
 
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
