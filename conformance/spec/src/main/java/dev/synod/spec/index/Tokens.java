@@ -20,7 +20,6 @@ public final class Tokens {
     private static final Pattern TOKEN = Pattern.compile("\"(?:[^\"\\\\\\n]++|\\\\.)*+\"?|-{4,}|={4,}|==|<(?:\\d+|[*+])>(?!>)\\w*|<<|>>"
             + "|(?<=[\\]>⟩])_|[WS]F_|\\w+|/\\\\|\\\\/|\\\\[a-zA-Z]+|\\([-+./]\\)|<=>|\\|->|->|<-|:>|<:|::?=|[<>/|]=|=[<>|]|\\|-|-\\||~>"
             + "|\\^[+*#]|-\\.|([-+*/^|&%$#@?!.:])\\1{0,2}|\\S");
-    private static final Pattern NAME = Pattern.compile("[\\d_]*+[a-zA-Z]\\w*");
     private static final Map<String, String> OPENERS = Map.of(")", "(", "]", "[", "}", "{", ">>", "<<", "IN", "LET");
     public static final String[] POSTFIX = {"^+", "^*", "^#"};
     public static final Set<String> KEYWORDS = Set.of("""
@@ -29,7 +28,7 @@ public final class Tokens {
             PROVE QED RECURSIVE SF_ STATE STRING SUBSET SUFFICES TAKE TEMPORAL THEN THEOREM TRUE UNCHANGED UNION USE VARIABLE VARIABLES
             WF_ WITH WITNESS""".split("\\s+"));
 
-    private record Token(String text, int start, int end, boolean startsLine) { }
+    private record Token(String text, int start, int end, boolean startsLine, boolean isName) { }
 
     private final List<Token> all = new ArrayList<>();
     private final Map<Integer, Integer> partners = new HashMap<>();
@@ -43,19 +42,51 @@ public final class Tokens {
         int depth = 0;
         boolean outside = false;
         Matcher found = TOKEN.matcher(code);
-        for (int at = skipBlanks(code, 0); found.find(at); at = skipBlanks(code, found.end())) {
-            String word = found.group().charAt(0) > '~' ? ModuleText.inAscii(found.group()).strip() : found.group();
-            if (word.startsWith("----") && header.region(found.start(), length).lookingAt()) {
+        for (int start = skipBlanks(code, 0), end; start < length; start = skipBlanks(code, end)) {
+            end = tokenEnd(code, start, found);
+            String written = code.substring(start, end);
+            String word = written.charAt(0) > '~' ? ModuleText.inAscii(written).strip() : written;
+            if (word.startsWith("----") && header.region(start, length).lookingAt()) {
                 depth++;
                 outside = false;
             }
             if (!outside) {
-                all.add(new Token(word.equals("-") && !endsOperand(size() - 1) ? "-." : word, found.start(), found.end(),
-                        code.lastIndexOf('\n', found.start()) >= end(size() - 1)));
+                all.add(new Token(word.equals("-") && !endsOperand(size() - 1) ? "-." : word, start, end,
+                        code.lastIndexOf('\n', start) >= end(size() - 1), isIdentifier(word)));
                 outside = word.startsWith("====") && --depth <= 0;
             }
         }
         OPENERS.forEach(this::pair);
+    }
+
+    /** Every check reads the tokens of all its modules, so words and brackets, which are most of them, bypass the pattern. */
+    private static int tokenEnd(String code, int start, Matcher pattern) {
+        char first = code.charAt(start);
+        if (",[]{})'".indexOf(first) >= 0) {
+            return start + 1;
+        } else if (first == '_' || !isWordCharacter(first) || code.startsWith("WF_", start) || code.startsWith("SF_", start)) {
+            return pattern.find(start) ? pattern.end() : code.length();
+        }
+        int end = start + 1;
+        while (end < code.length() && isWordCharacter(code.charAt(end))) {
+            end++;
+        }
+        return end;
+    }
+
+    private static boolean isWordCharacter(char character) {
+        return character <= 'z' && (character == '_' || Character.isLetterOrDigit(character));
+    }
+
+    private static boolean isIdentifier(String word) {
+        boolean hasLetter = false;
+        for (int at = 0; at < word.length(); at++) {
+            if (!isWordCharacter(word.charAt(at))) {
+                return false;
+            }
+            hasLetter |= Character.isLetter(word.charAt(at));
+        }
+        return hasLetter && !KEYWORDS.contains(word);
     }
 
     /** After anything else, a minus is the prefix operator. */
@@ -112,7 +143,7 @@ public final class Tokens {
     }
 
     public boolean isName(int i) {
-        return NAME.matcher(text(i)).matches() && !KEYWORDS.contains(text(i));
+        return i >= 0 && i < size() && all.get(i).isName();
     }
 
     public boolean isLabel(int i) {

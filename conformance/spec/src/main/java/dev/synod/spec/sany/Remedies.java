@@ -94,7 +94,7 @@ public final class Remedies {
             if (!declaration.name().equals(name) || !defines && !declares) {
                 continue;
             }
-            int line = lineOf(index, declaration.at().start());
+            int line = lineOf(index, declares ? startOfList(index.tokens(), declaration) : declaration.at().start());
             if (isTranslation.test(line)) {
                 continue;
             }
@@ -110,6 +110,15 @@ public final class Remedies {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the offset of the keyword with which a list of constants or variables begins. */
+    private static int startOfList(Tokens tokens, Declaration declaration) {
+        int keyword = tokens.at(declaration.at().start());
+        while (keyword > 0 && !tokens.is(keyword, "CONSTANT", "CONSTANTS", "VARIABLE", "VARIABLES")) {
+            keyword--;
+        }
+        return tokens.start(keyword);
     }
 
     /** Returns whether the innermost LET around a declaration begins in or before a line. */

@@ -48,6 +48,9 @@ class HiddenTranslationTest {
     @CsvSource(delimiter = '¦', textBlock = """
             cs     ¦ Mutex == ~(pc["a"] = "cs" /\\ pc["b"] = "cs")
             cs     ¦ Inside == {"cs"}  Mutex == pc["a"] ∉ Inside
+            cs     ¦ Typed == pc["a"] \\in {"cs", "cs_"}  Mutex == ~(pc["a"] = "cs" /\\ pc["b"] = "cs")
+            n      ¦ Typed == n_ < 9  Small == n < 2
+                   ¦ Typed == \\A p \\in ProcSet : pc[p] \\in {"cs", "cs_"}
             cs     ¦ Fair == WF_vars(cs)
             commit ¦ Early == pc["a"] \\in {"Done", "commit"}
             commit ¦ At(p, l) == pc[p] = l  Early(p) == At(p, "commit")
