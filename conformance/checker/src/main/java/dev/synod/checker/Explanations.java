@@ -29,11 +29,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
@@ -42,6 +46,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Explanations {
     private static final Duration TRIAL = Duration.ofSeconds(2);
+    private static final Duration GROWTH = Duration.ofSeconds(6);
     /** A search that ends with fewer states has met another limit than their number. */
     private static final long MANY_STATES = 100;
 
@@ -58,11 +63,16 @@ public final class Explanations {
 
     /** Returns a report with notes, if there is something to add. Its verdict stays. */
     public CheckedModel of(CheckedModel report) throws IOException, InterruptedException {
+        return of(report, TimeLeft.after(report, settings));
+    }
+
+    /** Does the same within a budget that other work shares. */
+    public CheckedModel of(CheckedModel report, TimeLeft time) throws IOException, InterruptedException {
         CheckResult result = report.result().orElse(null);
         if (result == null || ModelDiagnostic.rejectsEvent(report)) {
             return report;
         }
-        List<Finding> rejection = report.failed() && Rejection.appliesTo(result) ? rejection(report) : List.of();
+        List<Finding> rejection = report.failed() && Rejection.appliesTo(result) ? rejection(report, time) : List.of();
         if (ModelDiagnostic.rejectsEvent(report.with(rejection))) {
             return report.with(rejection);
         }
@@ -70,13 +80,13 @@ public final class Explanations {
         List<Finding> notes = new ArrayList<>(rejection);
         boolean examined = false;
         if (report.verdict() != ModelVerdict.AS_EXPECTED && Cause.appliesTo(result)) {
-            examined = examine(report, notes, (model, configuration) -> {
+            examined = examine(report, time, notes, (model, configuration) -> {
                 Cause cause = new Cause(model);
                 return new PrintedStates(model, result).find(configuration.name(Configuration.Keyword.ALIAS),
                         states -> cause.of(result, outcome.properties(), states));
             });
         } else if (report.verdict() != ModelVerdict.AS_EXPECTED && Standstill.appliesTo(result) && !result.states().isEmpty()) {
-            examined = examine(report, notes, (model, configuration) -> {
+            examined = examine(report, time, notes, (model, configuration) -> {
                 PrintedStates printed = new PrintedStates(model, result);
                 String alias = configuration.name(Configuration.Keyword.ALIAS);
                 Standstill standstill = new Standstill(model, configuration);
@@ -84,14 +94,17 @@ public final class Explanations {
                         : printed.only(alias, states -> true).flatMap(states -> standstill.of(result, states));
             });
         } else if (report.findings().stream().anyMatch(found -> found.kind() == FindingKind.STACK_OVERFLOW)) {
-            examine(report, notes, (model, configuration) -> new OverflowCause(model).find(Duration.ofMillis(outcome.millis())));
+            examine(report, time, notes,
+                    (model, configuration) -> new OverflowCause(model).find(Duration.ofMillis(outcome.millis())));
         } else if (result instanceof CheckResult.LimitReached && Objects.requireNonNullElse(outcome.distinct(), 0L) >= MANY_STATES) {
-            examine(report, notes, (model, configuration) -> new Growth(model).find());
+            // The sample ends in time for its note.
+            examine(report, time, notes,
+                    (model, configuration) -> new Growth(model).find(time.atMost(GROWTH).multipliedBy(2).dividedBy(3)));
         }
         boolean beyondTlc = result instanceof CheckResult.Unsupported
                 || result instanceof CheckResult.LimitReached && String.valueOf(outcome.message()).contains("32 bits");
         if (checker == ModelChecker.TLC && beyondTlc) {
-            remedy(report).ifPresent(notes::add);
+            remedy(report, time).ifPresent(notes::add);
         }
         boolean hasSteps = examined && result.states().size() > 1;
         return (hasSteps ? AliasedCounterexample.withActions(report, settings.library()) : report).with(notes);
@@ -117,39 +130,44 @@ public final class Explanations {
     }
 
     /** Loads the model, and adds the comment of its violated property and what an examination finds. Returns whether that worked. */
-    private boolean examine(CheckedModel report, List<Finding> notes, BiFunction<Model, Configuration, Optional<Finding>> examination)
-            throws InterruptedException {
+    private boolean examine(CheckedModel report, TimeLeft time, List<Finding> notes,
+            BiFunction<Model, Configuration, Optional<Finding>> examination) throws InterruptedException {
         ExecutorService thread = ModelSearch.threads(1);
+        List<Finding> found = new CopyOnWriteArrayList<>();
         try {
             thread.submit(() -> {
                 Configuration configuration = Configuration.parse(report.model().config().place(), report.model().config().text());
                 ModuleSource source = ModuleSource.of(report.model().module(), settings.library());
                 Model model = ModelLoader.load(source, configuration, report.model().folder());
-                comment(report, model.engine().spec()).ifPresent(notes::add);
+                comment(report, model.engine().spec()).ifPresent(found::add);
                 return Support.impureOperator(model, configuration).isPresent() ? Optional.<Finding>empty()
                         : examination.apply(model, configuration);
-            }).get().ifPresent(notes::add);
+            }).get(time.now().map(Duration::toMillis).orElse(Long.MAX_VALUE), TimeUnit.MILLISECONDS).ifPresent(found::add);
             return true;
+        } catch (TimeoutException e) {
+            found.add(Finding.of(FindingKind.CHECKER_NOTE, "the search for the cause was stopped at the time limit"));
+            return false;
         } catch (ExecutionException e) {
             // The failure is reported all the same if the engine cannot load or evaluate the model.
             Throwable why = Objects.requireNonNull(e.getCause());
             if (!(Evaluation.isEvaluationError(why) || why instanceof ResolutionException || why instanceof UnusableInputException)) {
-                notes.add(Finding.of(FindingKind.CHECKER_NOTE, "the search for the cause failed with " + why));
+                found.add(Finding.of(FindingKind.CHECKER_NOTE, "the search for the cause failed with " + why));
             }
             return false;
         } finally {
+            notes.addAll(found);
             thread.shutdownNow();
         }
     }
 
     /** Searches a trace specification that TLC has rejected again, because only the engine's search has its furthest states. */
-    private List<Finding> rejection(CheckedModel report) throws IOException, InterruptedException {
+    private List<Finding> rejection(CheckedModel report, TimeLeft time) throws IOException, InterruptedException {
         Outcome outcome = report.outcome().orElseThrow();
         if (EngineRunner.TOOL.equals(outcome.toolVersion()) || !isPlainSearch(outcome)) {
             return List.of();
         }
         AtomicBoolean readsLog = new AtomicBoolean();
-        examine(report, new ArrayList<>(), (model, configuration) -> {
+        examine(report, time, new ArrayList<>(), (model, configuration) -> {
             readsLog.set(Support.readsFile(model, configuration));
             return Optional.empty();
         });
@@ -157,7 +175,7 @@ public final class Explanations {
             return List.of();
         }
         try {
-            RunResult found = byEngine(report, TRIAL.plusMillis(outcome.millis()));
+            RunResult found = byEngine(report, time.atMost(TRIAL.plusMillis(outcome.millis())));
             return Outcome.of(found.result(), 1).kind() == outcome.kind() ? found.notes() : List.of();
         } catch (EngineRunner.Declined e) {
             return List.of();
@@ -166,15 +184,15 @@ public final class Explanations {
 
     private RunResult byEngine(CheckedModel report, Duration limit) throws EngineRunner.Declined, IOException, InterruptedException {
         ModelRun run = ModelRun.of(report.model().module(), report.model().config().file(settings.work())).library(settings.library())
-                .timeLimit(limit).build().in(report.model().folder());
+                .timeLimit(Collections.max(List.of(limit, Duration.ofSeconds(1)))).build().in(report.model().folder());
         Path log = report.log().orElseThrow();
         return new EngineChecker().run(run, log.resolveSibling("engine-" + log.getFileName()), ProgressListener.NONE);
     }
 
     /** Tries the engine briefly, so that it is recommended only where it works. */
-    private Optional<Finding> remedy(CheckedModel report) throws IOException, InterruptedException {
+    private Optional<Finding> remedy(CheckedModel report, TimeLeft time) throws IOException, InterruptedException {
         try {
-            CheckResult result = byEngine(report, TRIAL).result();
+            CheckResult result = byEngine(report, time.atMost(TRIAL)).result();
             boolean unfinished = result instanceof CheckResult.LimitReached;
             return unfinished && Objects.requireNonNullElse(Outcome.of(result, 1).distinct(), 0L) == 0 ? Optional.empty()
                     : Optional.of(Finding.of(FindingKind.CHECKER_NOTE, Place.NONE,

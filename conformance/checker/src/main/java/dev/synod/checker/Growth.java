@@ -15,6 +15,7 @@ import dev.synod.engine.value.Value;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.limit.LimitClock;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.tlc.Words;
@@ -47,7 +48,6 @@ final class Growth {
     private static final int MOST_INITIAL = 5000;
     private static final int LONGEST_WALK = 200_000;
     private static final int MOST_NAMED = 3;
-    private static final Duration LIMIT = Duration.ofSeconds(2);
     private static final String INITIAL = "the initial states";
 
     private final Model model;
@@ -55,6 +55,7 @@ final class Growth {
     private final List<Values> variables;
     private final Set<State> seen = new HashSet<>();
     private int depth;
+    private long deadline;
     private List<State> deepest = List.of();
 
     private record Reached(State state, String action) {
@@ -96,9 +97,10 @@ final class Growth {
                 .map(Values::new).toList();
     }
 
-    /** Returns the note; empty if no variable changes in the sample. */
-    Optional<Finding> find() {
-        evaluator.evaluator().watch().limit(LIMIT.toNanos());
+    /** Returns the note; empty if no variable changes in the sample. The sample and the long walks each get half of the time. */
+    Optional<Finding> find(Duration time) {
+        Duration half = time.dividedBy(2);
+        limit(half);
         boolean exhausted = false;
         try {
             exhausted = sample();
@@ -108,7 +110,7 @@ final class Growth {
         int recent = exhausted ? Integer.MAX_VALUE : depth - depth / 10;
         List<Values> suspects = variables.stream().filter(values -> values.lastNewAt >= recent).toList();
         List<Values> growing = suspects.stream()
-                .filter(values -> !levelsOff(values.variable, LIMIT.dividedBy(suspects.size()))).toList();
+                .filter(values -> !levelsOff(values.variable, half.dividedBy(suspects.size()))).toList();
         Predicate<Values> isBounded = values -> !growing.contains(values);
         List<String> largest = variables.stream().filter(values -> values.hashes.size() > 1)
                 .sorted(Comparator.<Values, Boolean>comparing(isBounded::test).thenComparing(values -> -values.hashes.size()))
@@ -117,6 +119,19 @@ final class Growth {
         return largest.isEmpty() ? Optional.empty() : Optional.of(Finding.of(FindingKind.STATE_GROWTH, Place.NONE,
                 "in a sample of " + Words.of(seen.size(), "state") + " to depth " + depth + " (seed " + SEED + "), "
                         + String.join("; ", largest), "Use smaller constants, or bound what grows with a CONSTRAINT"));
+    }
+
+    private void limit(Duration time) {
+        evaluator.evaluator().watch().limit(time.toNanos());
+        deadline = LimitClock.current().nanos() + time.toNanos();
+    }
+
+    /** The evaluator reads its clock only after many evaluations, and here each may be followed by much work on large states. */
+    private void requireTime() {
+        LimitException.checkInterrupt();
+        if (LimitClock.current().nanos() - deadline > 0) {
+            throw new LimitException("the sample takes too long");
+        }
     }
 
     /** Returns whether the sample ran out of new states. */
@@ -139,7 +154,7 @@ final class Growth {
             candidates.clear();
             evaluator.evaluator().watch().level(++depth);
             for (State from : level.subList(0, Math.min(WIDTH, level.size()))) {
-                evaluator.evaluator().watch().checkTime();
+                requireTime();
                 evaluator.transitions(from).stream().filter(step -> evaluator.allHold(model.actionConstraints(), from, step.to()))
                         .forEach(step -> candidates.add(new Reached(step.to(), step.action())));
             }
@@ -152,7 +167,7 @@ final class Growth {
      * largest. That passes over resets, and soon reaches the bound of a cyclic counter. Only the wording of a note depends on it.
      */
     private boolean levelsOff(Variable variable, Duration time) {
-        evaluator.evaluator().watch().limit(time.toNanos());
+        limit(time);
         Random random = new Random(SEED);
         List<State> next = new ArrayList<>(deepest);
         double record = -1;
@@ -177,7 +192,7 @@ final class Growth {
     }
 
     private List<State> successors(State from, int level) {
-        evaluator.evaluator().watch().checkTime();
+        requireTime();
         evaluator.evaluator().watch().level(level);
         return evaluator.transitions(from).stream().map(Transition::to).filter(to -> !to.equals(from)
                 && evaluator.allHold(model.actionConstraints(), from, to)
@@ -200,6 +215,7 @@ final class Growth {
     private List<State> admit(List<Reached> candidates) {
         List<State> admitted = new ArrayList<>();
         for (Reached reached : candidates) {
+            requireTime();
             if (evaluator.allHold(model.constraints(), reached.state(), model.engine().unknown()) && seen.add(reached.state())) {
                 admitted.add(reached.state());
                 variables.forEach(values -> values.add(reached, depth + 1));

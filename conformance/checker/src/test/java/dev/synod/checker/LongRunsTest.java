@@ -52,8 +52,16 @@ class LongRunsTest {
         module = Files.writeString(folder.resolve("Audit.tla"), MODULE);
     }
 
+    @Test
+    void aSampleWithoutTimeTakesNoStep() {
+        Growth growth = new Growth(ModelLoader.load(module, Configuration.parse("Audit.cfg", "INIT Init NEXT Next"), List.of()));
+
+        assertThat(growth.find(Duration.ZERO)).isEmpty();
+    }
+
     private String growth(String more) {
-        return new Growth(ModelLoader.load(module, Configuration.parse("Audit.cfg", "INIT Init NEXT Next " + more), List.of())).find()
+        return new Growth(ModelLoader.load(module, Configuration.parse("Audit.cfg", "INIT Init NEXT Next " + more), List.of()))
+                .find(Duration.ofSeconds(4))
                 .orElseThrow().message();
     }
 

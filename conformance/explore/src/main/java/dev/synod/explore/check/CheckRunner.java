@@ -1,9 +1,11 @@
 package dev.synod.explore.check;
 
 import dev.synod.checker.Explanations;
+import dev.synod.checker.TimeLeft;
 import dev.synod.explore.counterexample.CounterexampleFile;
 import dev.synod.explore.opinion.CheckOpinion;
 import dev.synod.replay.StepNames;
+import dev.synod.spec.limit.TimedTask;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
@@ -19,6 +21,7 @@ import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelExtras;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.apiguardian.api.API;
@@ -73,6 +76,7 @@ public record CheckRunner(CheckSettings settings, ModelChecker engine, TlcOption
     @API(status = API.Status.INTERNAL)
     public <T> T check(Checker checker, List<Model> first, Checker.Later later, Output<T> presenter)
             throws IOException, InterruptedException {
+        long start = System.nanoTime();
         List<Model> models = new ArrayList<>(first);
         checker.with(engine).with(options);
         StopOnShutdown watch = StopOnShutdown.of(checker);
@@ -82,10 +86,12 @@ public record CheckRunner(CheckSettings settings, ModelChecker engine, TlcOption
                 return models.subList(first.size(), models.size());
             });
             CheckedModels confirmed = secondOpinion ? new CheckOpinion(settings).of(checked) : checked;
-            CheckedModels report = StepNames.named(checker.vacuity().judge(confirmed), settings.library());
+            CheckedModels report = checker.vacuity().judge(confirmed);
             List<CheckedModel> reports = new ArrayList<>();
             for (int at = 0; at < models.size(); at++) {
-                CheckedModel explained = new Explanations(settings, engine, options).of(report.models().get(at));
+                TimeLeft time = TimeLeft.after(report.models().get(at), settings);
+                CheckedModel named = withStepNames(report.models().get(at), time);
+                CheckedModel explained = new Explanations(settings, engine, options).of(named, time);
                 checker.amendLastRun(explained);
                 CheckedModel found = explained.of(models.get(at)).with(ModelExtras.pairing(models.get(at)).stream().toList());
                 // Whoever selects one model that is meant to fail wants to see how it does.
@@ -93,9 +99,18 @@ public record CheckRunner(CheckSettings settings, ModelChecker engine, TlcOption
                 Path folder = counterexamples == null && isShown ? settings.work().resolve("counterexamples") : counterexamples;
                 reports.add(folder == null ? found : CounterexampleFile.write(found, folder, settings.library()));
             }
-            return presenter.present(CheckedModels.of(reports, report.duration()));
+            return presenter.present(CheckedModels.of(reports, Duration.ofNanos(System.nanoTime() - start)));
         } finally {
             watch.close();
         }
+    }
+
+    /** Returns a result with the actions and arguments of its counterexample, or with TLC's names if the time runs out. */
+    private CheckedModel withStepNames(CheckedModel model, TimeLeft time) throws IOException, InterruptedException {
+        if (!model.failed()) {
+            return model;
+        }
+        CheckedModels alone = CheckedModels.of(List.of(model), Duration.ZERO);
+        return TimedTask.within(time.now(), () -> StepNames.named(alone, settings.library()).models().get(0)).orElse(model);
     }
 }
