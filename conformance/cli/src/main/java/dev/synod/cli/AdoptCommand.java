@@ -96,6 +96,7 @@ final class AdoptCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Suite suite = Suite.of(path, configs, skipped -> false);
         if (suite.configurations().isEmpty()) {
+            warn(suite);
             throw new UnusableInputException(path.toString(), "no configuration (.cfg) in or below it", "a suite of models",
                     "name another directory");
         } else if (cores < 1) {
@@ -112,7 +113,12 @@ final class AdoptCommand implements Callable<Integer> {
                 json ? CheckListener.NONE : new ProgressLines(line.getErr()::println));
         (json ? List.of(AdoptionOutput.json(report)) : AdoptionOutput.lines(report)).forEach(line.getOut()::println);
         line.getOut().flush();
+        warn(suite);
         return ExitCode.of(report.verdict()).status();
+    }
+
+    private void warn(Suite suite) {
+        suite.warnings().forEach(warning -> Objects.requireNonNull(spec).commandLine().getErr().println("warning: " + warning));
     }
 
     private static List<Path> matching(Suite suite, String option, List<String> names) {

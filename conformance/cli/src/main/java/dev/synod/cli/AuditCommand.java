@@ -20,6 +20,7 @@ import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.WorkFiles;
+import dev.synod.tlc.inventory.Inventory;
 import dev.synod.tlc.report.ProgressLines;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -126,7 +127,9 @@ final class AuditCommand implements Callable<Integer> {
         if (!standings.contains(Audit.Standing.WRONG)) {
             audit.omissions().ifPresent(out::println);
             if (names.isEmpty()) {
-                audit.unauditedConfigurations().forEach(config -> out.println("Not run: " + Words.path(config)
+                List<Path> unaudited = audit.unauditedConfigurations();
+                Inventory.warnings(specs.folder(names), unaudited::contains).forEach(warning -> out.println("warning: " + warning));
+                unaudited.forEach(config -> out.println("Not run: " + Words.path(config)
                         + ", which belongs to no algorithm or manifest (synod check " + Words.shell(config) + ")"));
             }
             out.flush();

@@ -9,6 +9,7 @@ import dev.synod.cli.terminal.ExitCode;
 import dev.synod.cli.terminal.ProgressBarListener;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.explore.check.CheckRunner;
+import dev.synod.explore.counterexample.BehaviourFiles;
 import dev.synod.explore.explorer.ExplorerModel;
 import dev.synod.replay.source.SpecException;
 import dev.synod.tlc.Distribution;
@@ -17,6 +18,7 @@ import dev.synod.tlc.Search;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.adopt.PinnedCheck;
 import dev.synod.tlc.adopt.SearchProgress;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
@@ -25,7 +27,6 @@ import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.JsonReport;
 import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.ModelExport;
-import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Pinning;
 import dev.synod.tlc.check.RunOptions;
 import dev.synod.tlc.check.TlcOptions;
@@ -33,6 +34,7 @@ import dev.synod.tlc.check.Vacuity;
 import dev.synod.tlc.check.WorkFiles;
 import dev.synod.tlc.diagnostic.ModelDiagnostic;
 import dev.synod.tlc.download.ToolsSetting;
+import dev.synod.tlc.inventory.Inventory;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelExtras;
@@ -152,6 +154,11 @@ final class CheckCommand implements Callable<Integer> {
             description = "The seed of random behaviours. Default: 1")
     private Long seed;
 
+    @Option(names = "--write-behaviours", paramLabel = "DIR",
+            description = "With --simulate, write the random behaviours to this directory, as traces with each step's action and "
+                    + "arguments.")
+    private Path writeBehaviours;
+
     @Option(names = "--coverage", description = "Count how often each action is taken, and name those that never are.")
     private boolean coverage;
 
@@ -229,6 +236,10 @@ final class CheckCommand implements Callable<Integer> {
             throw new UnusableInputException("--strict", "--no-vacuity, --pin or --export", "a check with the vacuity analysis",
                     "leave one of the options out");
         }
+        if (writeBehaviours != null && (simulate == null || pin || export != null)) {
+            throw new UnusableInputException("--write-behaviours", simulate == null ? "no --simulate" : "--pin or --export",
+                    "a check of random behaviours", simulate == null ? "add --simulate N" : "leave one of the options out");
+        }
         ModelChecker checker = ModelChecker.named("--engine", engine);
         if (pin && checker != ModelChecker.TLC) {
             throw new UnusableInputException("--pin", "--engine " + engine, "TLC, whose counts manifests record", "leave --engine out");
@@ -237,6 +248,9 @@ final class CheckCommand implements Callable<Integer> {
                 .forEach(warning -> spec.commandLine().getErr().println("warning: " + warning)));
         List<Model> all = new ArrayList<>(config == null ? ModelFinder.modelsAndStrays(from)
                 : List.of(ModelFinder.model(from.get(0), config)));
+        if (models.isEmpty()) {
+            printInventory(from, all);
+        }
         Checker.Later explorers = () -> config == null ? statedByMachines(all, WorkFiles.defaultFolder(from.get(0))) : List.of();
         // The explorer's models take seconds to make, so the others start first unless all must be known.
         boolean deferred = models.isEmpty() && export == null;
@@ -265,8 +279,21 @@ final class CheckCommand implements Callable<Integer> {
             if (listener instanceof ProgressBarListener bar) {
                 bar.close();
             }
-            return pin ? pin(report) : report(report).status();
+            if (pin) {
+                return pin(report);
+            }
+            return report(writeBehaviours == null ? report : BehaviourFiles.write(report, settings, writeBehaviours)).status();
         });
+    }
+
+    /** Names the modules that were guessed, and what the directories among the paths have besides these models. */
+    private void printInventory(List<Path> from, List<Model> all) {
+        PrintWriter err = spec.commandLine().getErr();
+        if (config == null && from.stream().noneMatch(path -> path.toString().endsWith(".tla"))) {
+            Inventory.guessedPairs(all).forEach(pair -> err.println("note: " + pair));
+        }
+        from.stream().filter(Files::isDirectory).flatMap(path -> new Inventory(path, skipped -> false, all).warnings().stream())
+                .distinct().forEach(warning -> err.println("warning: " + warning));
     }
 
     private TlcOptions options() {
@@ -292,10 +319,9 @@ final class CheckCommand implements Callable<Integer> {
     /** Pins the results that were found, and reports that instead of the differences from the old figures. */
     private int pin(CheckedModels checked) throws IOException {
         warnOfIgnored("--pin", "--junit-dir", "--sarif");
-        Pinning.Result pinned = Pinning.pin(checked);
-        CheckedModels report = CheckedModels.of(checked.models().stream()
-                .map(model -> model.onlyCountsDiffer() ? model.judged(ModelVerdict.AS_EXPECTED, List.of()) : model).toList(),
-                checked.duration());
+        PinnedCheck done = PinnedCheck.of(checked, model -> true);
+        Pinning.Result pinned = done.pinned();
+        CheckedModels report = done.report();
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(JsonOption.withVerdict(ExitCode.of(pinned.verdict()).status()).putPOJO("messages", pinned.lines())
@@ -303,6 +329,7 @@ final class CheckCommand implements Callable<Integer> {
         } else {
             TextReport.lines(report, Terminal.width(spec), false).forEach(out::println);
             pinned.lines().forEach(out::println);
+            ModelDiagnostic.ofFailures(report.failures(), this::again, verbose).forEach(out::println);
         }
         out.flush();
         return ExitCode.of(pinned.verdict()).status();
@@ -463,7 +490,7 @@ final class CheckCommand implements Callable<Integer> {
     /** Returns the arguments that select one model. */
     private static String selection(Model model) {
         Path source = model.config().source();
-        if (source.toString().endsWith(".launch")) {
+        if (source.toString().endsWith(".launch") || source.equals(model.module())) {
             return shell(source);
         } else if (model.manifest().isPresent() || model.refusal().isPresent()) {
             return shell(model.manifest().orElse(source.getParent())) + " --model " + model.name();

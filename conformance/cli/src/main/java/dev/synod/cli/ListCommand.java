@@ -2,6 +2,7 @@ package dev.synod.cli;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import dev.synod.cli.options.BundledSpecs;
 import dev.synod.cli.options.ClassPathOption;
 import dev.synod.cli.options.SpecsOption;
 import dev.synod.cli.options.SynodVersion;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -63,21 +65,39 @@ final class ListCommand implements Callable<Integer> {
             }
             return tellCosts();
         }
-        List<Algorithm> algorithms = Algorithm.all(specs.folder(), traces.folder(specs.folder()));
+        List<Algorithm> own = Algorithm.all(specs.folder(), traces.folder(specs.folder()));
+        List<Algorithm> bundled = bundledBesides(own);
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            out.println(new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT)
-                    .writeValueAsString(algorithms));
-        } else if (algorithms.isEmpty()) {
-            out.println("No algorithm has a manifest in " + specs.folder()
-                    + ". To list the bundled ones, run this command outside the project");
-            out.flush();
-        } else {
-            printByFamily(algorithms, out);
-            out.println("quick and deep: models; wrong: models that are expected to fail");
-            out.flush();
+            // A script that runs a command for each algorithm of a project must not get the bundled ones too.
+            out.println(new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValueAsString(own.isEmpty() ? bundled : own));
+            return ExitCode.AS_EXPECTED.status();
         }
+        if (own.isEmpty()) {
+            out.println("No algorithm has a manifest in " + specs.folder()
+                    + (specs.isDefault() ? "." : ". To list the bundled ones, leave out --specs"));
+        } else {
+            printByFamily(own, out);
+        }
+        if (!bundled.isEmpty()) {
+            out.println("Bundled with Synod:");
+            printByFamily(bundled, out);
+        }
+        if (!own.isEmpty() || !bundled.isEmpty()) {
+            out.println("quick and deep: models; wrong: models that are expected to fail");
+        }
+        out.flush();
         return ExitCode.AS_EXPECTED.status();
+    }
+
+    /** Returns the bundled algorithms whose names the project does not use; none if the user has named a directory. */
+    private List<Algorithm> bundledBesides(List<Algorithm> own) throws IOException {
+        Optional<Path> folder = specs.isDefault() ? BundledSpecs.folder() : Optional.empty();
+        if (folder.isEmpty() || folder.get().equals(specs.folder())) {
+            return List.of();
+        }
+        List<String> taken = own.stream().map(Algorithm::name).toList();
+        return Algorithm.all(folder.get(), traces.folder(folder.get())).stream().filter(each -> !taken.contains(each.name())).toList();
     }
 
     private void printByFamily(List<Algorithm> algorithms, PrintWriter out) throws IOException {

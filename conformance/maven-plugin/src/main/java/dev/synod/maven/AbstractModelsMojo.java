@@ -1,14 +1,14 @@
 package dev.synod.maven;
 
 import dev.synod.explore.check.CheckRunner;
-import dev.synod.files.OutputFile;
 import dev.synod.tlc.Distribution;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.adopt.SearchProgress;
+import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.Checker;
-import dev.synod.tlc.check.JsonReport;
 import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.RunOptions;
@@ -16,13 +16,10 @@ import dev.synod.tlc.check.TlcOptions;
 import dev.synod.tlc.check.Vacuity;
 import dev.synod.tlc.diagnostic.ModelDiagnostic;
 import dev.synod.tlc.manifest.Model;
-import dev.synod.tlc.report.JUnitReport;
 import dev.synod.tlc.report.ProgressLines;
-import dev.synod.tlc.report.SarifReport;
 import dev.synod.tlc.report.TextReport;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
@@ -140,16 +137,37 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
         TlcOptions options = TlcOptions.parse("TLC options", tlcOptions == null ? "" : tlcOptions).deadlock(deadlock)
                 .invariants(invariant == null ? List.of() : List.of(invariant)).continuing(continueAfterViolation).stack(stack)
                 .maxSetSize(maxSetSize);
-        CheckRunner runner = new CheckRunner(settings, engine == null ? ModelChecker.TLC : ModelChecker.named("synod.engine", engine),
-                options, secondOpinion(), counterexamples == null ? null : counterexamples.toPath());
-        Checker checker = new Checker(settings, new ProgressLines(brief ? getLog()::debug : getLog()::info)).usingIdleCores(true)
-                .analyzing(Vacuity.of(vacuity, strict));
+        if (pins() && (options.changeResults())) {
+            throw new UnusableInputException("synod.pin", "the TLC options " + options.text(),
+                    "the models as they are written", "leave the options out, or change the configurations");
+        }
+        // Manifests record TLC's counts, so the POM's engine and strictness, which every call gets, do not apply to pinning.
+        ModelChecker searcher = engine == null ? ModelChecker.TLC : ModelChecker.named("synod.engine", engine);
+        if (pins() && (searcher != ModelChecker.TLC || strict)) {
+            getLog().info("Counts are pinned with TLC, and without synod.strict.");
+        }
+        CheckRunner runner = new CheckRunner(settings, pins() ? ModelChecker.TLC : searcher, options, secondOpinion(),
+                counterexamples == null ? null : counterexamples.toPath());
+        CheckListener lines = new ProgressLines(brief ? getLog()::debug : getLog()::info);
+        Checker checker = new Checker(settings, pins() ? new SearchProgress(lines) : lines).usingIdleCores(!pins())
+                .analyzing(Vacuity.of(vacuity, strict && !pins()));
         CheckedModels report = runner.check(checker, selected, List::of, found -> {
-            write(found, settings);
-            return found;
+            CheckedModels completed = complete(found, settings);
+            write(completed, settings);
+            return completed;
         });
         tell(report);
         judge(report);
+    }
+
+    /** Returns whether the counts are to be written into the manifests. */
+    boolean pins() {
+        return false;
+    }
+
+    /** Does what this goal adds to a check, and returns the results to report. */
+    CheckedModels complete(CheckedModels found, CheckSettings settings) throws IOException {
+        return found;
     }
 
     /** Returns whether the command line asks for each deep model by its own name, and not by a pattern or a directory. */
@@ -159,11 +177,11 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
     }
 
     private void write(CheckedModels report, CheckSettings settings) throws IOException {
-        Files.createDirectories(work());
-        OutputFile.writeString(work().resolve(reportName()), JsonReport.text(report));
-        JUnitReport.withRerun(this::again).write(report, output(junit, "surefire-reports"));
+        BuildReports reports = new BuildReports(reactor());
+        reports.json(report, work().resolve(reportName()));
+        reports.junit(report, output(junit, "surefire-reports"), this::again);
         if (sarif != null) {
-            SarifReport.write(report, sarif.toPath(), this::again);
+            reports.sarif(report, sarif.toPath(), this::again);
         }
         TextReport.repairs(settings.tools(), report)
                 .ifPresent(brief || report.failures().isEmpty() ? getLog()::debug : getLog()::info);

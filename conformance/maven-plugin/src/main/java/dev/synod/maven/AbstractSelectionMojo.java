@@ -1,6 +1,8 @@
 package dev.synod.maven;
 
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.inventory.Inventory;
+import dev.synod.tlc.inventory.UsedModules;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
 import java.io.File;
@@ -10,6 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +59,7 @@ abstract class AbstractSelectionMojo extends AbstractToolMojo {
             found.add(ModelFinder.model(sources(), inputs().locate("config", config.toPath())));
         } else if (found.isEmpty() || specsAreSet()) {
             // A manifest's expectations apply beside those of the POM.
-            found.addAll(discovered().stream().filter(other -> other.manifest().isPresent() || !isListed(other, found)).toList());
+            found.addAll(discovered(found, true).stream().filter(other -> other.manifest().isPresent() || !isListed(other, found)).toList());
         } else {
             found.addAll(besideListed(found));
         }
@@ -63,6 +67,7 @@ abstract class AbstractSelectionMojo extends AbstractToolMojo {
             throw none("model", "no manifest.json in or below it, and no configuration (.cfg)");
         }
         found.forEach(each -> new GoalProgress(reactor()).lists(each.config().source(), true));
+        new GoalProgress(reactor()).uses(UsedModules.of(found.stream().map(Model::module).distinct().toList(), List.of()));
         List<Model> named = inputs().select("model", names(model), found, name -> ModelFinder.filter(found, List.of(name)));
         // Another module would not apply what this POM expects.
         return inputs().claim(models == null || models.isEmpty() ? SPECS : "models", named, Model::module, each -> List.of(each.module(),
@@ -70,25 +75,37 @@ abstract class AbstractSelectionMojo extends AbstractToolMojo {
                 library(List.of(each.module()))).toString());
     }
 
-    private List<Model> discovered() {
+    /** Returns the models below the sources, given those of the POM and whether the others are checked too. */
+    private List<Model> discovered(List<Model> listed, boolean areChecked) {
         Exclusions exclusions = exclusions();
         Set<Path> others = notSources();
-        ModelFinder.ignoredForCase(sources(), path -> others.contains(path) || exclusions.excludes(path)).forEach(getLog()::warn);
+        Predicate<Path> skipped = path -> others.contains(path) || exclusions.excludes(path);
+        ModelFinder.ignoredForCase(sources(), skipped).forEach(getLog()::warn);
         List<Model> found = (Files.isDirectory(sources())
-                ? ModelFinder.modelsBelow(sources(), path -> others.contains(path) || exclusions.excludes(path))
+                ? ModelFinder.modelsBelow(sources(), skipped)
                 : ModelFinder.modelsAndStrays(sources())).stream()
                 .filter(each -> !exclusions.excludes(each.config().source()) && !exclusions.excludes(each.module())).toList();
         exclusions.report(getLog(), !reactor().isShared("excludes"));
+        if (areChecked && selection().isEmpty()) {
+            Inventory.guessedPairs(found.stream().filter(other -> !isListed(other, listed)).toList()).forEach(getLog()::info);
+        }
+        List<Model> all = Stream.concat(listed.stream(), found.stream()).toList();
+        // A module without models may hold specifications for others, which a partial build leaves out.
+        if (Files.isDirectory(sources()) && !reactor().isTyped("model") && (!all.isEmpty() || reactor().isWhole())) {
+            Inventory inventory = new Inventory(sources(), skipped, all);
+            new GoalProgress(reactor()).leavesOut(inventory);
+            new GoalProgress(reactor()).uses(inventory.usedModules());
+        }
         return found;
     }
 
     /** Notes the models that the POM's list leaves out. A parent's list of its own models leaves out none of a submodule. */
     private List<Model> besideListed(List<Model> listed) {
         if (reactor().isInherited("models") && listed.stream().noneMatch(each -> each.config().source().startsWith(reactor().home()))) {
-            return discovered().stream().filter(other -> !isListed(other, listed)).toList();
+            return discovered(listed, true).stream().filter(other -> !isListed(other, listed)).toList();
         }
         try {
-            discovered().forEach(other -> new GoalProgress(reactor()).lists(other.config().source(), false));
+            discovered(listed, false).forEach(other -> new GoalProgress(reactor()).lists(other.config().source(), false));
         } catch (UnusableInputException | UncheckedIOException e) {
             getLog().warn("<models> may leave out other models: " + e.getMessage());
         }

@@ -6,7 +6,9 @@ import dev.synod.replay.source.SpecFolders;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.classpath.ClassPathSpecs;
+import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
+import dev.synod.tlc.pin.PinCommand;
 import dev.synod.trace.TraceFormatException;
 import java.io.File;
 import java.io.IOException;
@@ -91,6 +93,7 @@ abstract class AbstractSpecMojo extends AbstractMojo {
             return;
         }
         GoalProgress progress = new GoalProgress(reactor());
+        Runnable restorePinCommand = PinCommand.use(this::pinCommand);
         try {
             if (isSkipped()) {
                 getLog().info(goal() + " is skipped: a skip property is set.");
@@ -110,6 +113,7 @@ abstract class AbstractSpecMojo extends AbstractMojo {
             Thread.currentThread().interrupt();
             throw new MojoExecutionException("interrupted");
         } finally {
+            restorePinCommand.run();
             new BuildTurn(session).end();
         }
         progress.finish(getLog());
@@ -235,8 +239,8 @@ abstract class AbstractSpecMojo extends AbstractMojo {
     final StringBuilder again(String lifecycle) {
         // A phase after verify may publish something.
         boolean direct = isByHand() || !reactor().isUpToVerify();
-        StringBuilder command = new StringBuilder("mvn ").append(direct ? calledByHand() : lifecycle);
-        if (direct && (!isByHand() || session.getGoals().stream().anyMatch(task -> task.endsWith("@" + execution.getExecutionId())))) {
+        StringBuilder command = new StringBuilder("mvn ").append(direct ? calledByHand(execution.getGoal()) : lifecycle);
+        if (direct && (!isByHand() || reactor().goals().stream().anyMatch(task -> task.endsWith("@" + execution.getExecutionId())))) {
             command.append('@').append(execution.getExecutionId());
         }
         if (!direct && session.getProjects().size() > 1) {
@@ -250,6 +254,31 @@ abstract class AbstractSpecMojo extends AbstractMojo {
             property(command, name, givenByHand(name));
         }
         return command;
+    }
+
+    /** Returns the command that pins a model's counts with the class path and the parameters of this execution. */
+    private String pinCommand(Model model) {
+        if (model.config().written().isPresent() && model.sibling().isEmpty()) {
+            // The explorer's model is made from an algorithm's code, which the goal check does not load.
+            return PinCommand.ofCommandLine(model);
+        }
+        StringBuilder command = new StringBuilder("mvn ").append(calledByHand("check"));
+        if (reactor().hasOwnConfiguration()) {
+            command.append('@').append(execution.getExecutionId());
+        }
+        command.append(" -Dsynod.pin");
+        if (project.getBasedir() != null && reactor().all().size() > 1) {
+            command.append(" -pl :").append(project.getArtifactId());
+        }
+        addBuildOptions(command);
+        for (String name : repeated()) {
+            property(command, name, givenByHand(name));
+        }
+        if (model.deep()) {
+            property(command, "synod.model", model.name());
+            command.append(" -Dsynod.deep");
+        }
+        return command.toString();
     }
 
     /** Adds the options that decide which POM, profiles and values the goal gets. Other properties may be secrets. */
@@ -281,13 +310,13 @@ abstract class AbstractSpecMojo extends AbstractMojo {
                 .forEach(name -> property(command, name, givenByHand(name)));
     }
 
-    /** Returns how to call this goal by hand: with the plugin's whole name, unless Maven finds out what the short one means. */
-    private String calledByHand() {
+    /** Returns how to call a goal by hand: with the plugin's whole name, unless Maven finds out what the short one means. */
+    private String calledByHand(String goal) {
         String group = execution.getGroupId();
         String key = group + ":" + execution.getArtifactId();
         boolean isKnown = session.getSettings().getPluginGroups().contains(group) || project.getPlugin(key) != null
                 || project.getPluginManagement() != null && project.getPluginManagement().getPluginsAsMap().containsKey(key);
-        return isKnown ? goal() : String.join(":", group, execution.getArtifactId(), execution.getVersion(), execution.getGoal());
+        return isKnown ? "synod:" + goal : String.join(":", group, execution.getArtifactId(), execution.getVersion(), goal);
     }
 
     /** Returns the properties that a command which repeats this goal must have, if the user gave them. */

@@ -93,6 +93,7 @@ public final class AdoptMojo extends AbstractToolMojo {
         AdoptionReport report = Adoption.run(suite, request, settings, new ProgressLines(getLog()::info));
         OutputFile.writeString(work().resolve("adoption.json"), AdoptionOutput.json(report) + "\n");
         GoalLog.report(getLog(), AdoptionOutput.lines(report), report.rows().stream().flatMap(row -> row.findings().stream()).toList());
+        suite.warnings().forEach(warning -> getLog().warn(warning.toString()));
         String message = AdoptionOutput.summary(report) + "; see above for those that are not recorded.";
         if (report.verdict() == ModelVerdict.UNUSABLE) {
             throw new MojoExecutionException(message);
@@ -108,6 +109,7 @@ public final class AdoptMojo extends AbstractToolMojo {
                 path -> others.contains(path) || exclusions.excludes(path));
         exclusions.report(getLog(), !reactor().isShared("excludes"));
         if (suite.configurations().isEmpty()) {
+            suite.warnings().forEach(warning -> getLog().warn(warning.toString()));
             throw none("model", "no configuration (.cfg) in or below it");
         }
         return suite;

@@ -14,6 +14,7 @@ import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.RunOptions;
 import dev.synod.tlc.classpath.ClassPathSpecs;
+import dev.synod.tlc.inventory.Inventory;
 import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.report.ProgressLines;
 import java.io.File;
@@ -308,7 +309,10 @@ public final class AuditMojo extends AbstractMojo {
         }
         summarize(audit, reports);
         if (!reactor.isTyped("algorithm")) {
-            audit.unauditedConfigurations().stream().filter(config -> !reactor.bindsCheckFor(config))
+            List<Path> unaudited = audit.unauditedConfigurations();
+            Inventory.warnings(specs.toPath(), file -> unaudited.contains(file) || reactor.bindsCheckFor(file))
+                    .forEach(warning -> getLog().warn(warning.toString()));
+            unaudited.stream().filter(config -> !reactor.bindsCheckFor(config))
                     .forEach(config -> getLog().warn(Words.path(config) + " is not checked by the audit, because it belongs to no"
                             + " algorithm or manifest. Add <goal>check</goal> beside <goal>audit</goal> in the POM."));
         }

@@ -1,6 +1,11 @@
 package dev.synod.maven;
 
+import dev.synod.tlc.adopt.PinnedCheck;
+import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModel;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.RunOptions;
+import java.io.IOException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -30,6 +35,10 @@ public final class CheckMojo extends AbstractModelsMojo {
     @Parameter(property = "synod.secondOpinion", defaultValue = "false")
     private boolean secondOpinion;
 
+    /** Whether to write the state counts into the manifests, instead of failing where they differ. Expected results never change. */
+    @Parameter(property = "synod.pin", defaultValue = "false")
+    private boolean pin;
+
     /** Whether the build skips its tests. */
     @Parameter(property = "skipTests", defaultValue = "false")
     private boolean skipTests;
@@ -46,7 +55,7 @@ public final class CheckMojo extends AbstractModelsMojo {
     @Override
     RunOptions with(RunOptions options) {
         if (failing == null) {
-            return skipTests && selection().isEmpty() ? options.withoutFailing(TESTS) : options;
+            return skipTests && selection().isEmpty() && !pin ? options.withoutFailing(TESTS) : options;
         }
         // A name on the command line wins over the POM.
         boolean named = reactor().isTyped("model") && !reactor().isTyped("failing");
@@ -56,6 +65,24 @@ public final class CheckMojo extends AbstractModelsMojo {
     @Override
     boolean secondOpinion() {
         return secondOpinion;
+    }
+
+    @Override
+    boolean pins() {
+        return pin;
+    }
+
+    @Override
+    CheckedModels complete(CheckedModels found, CheckSettings settings) throws IOException {
+        if (!pin) {
+            return found;
+        }
+        // A build may have modules without a manifest. Their models are checked as usual.
+        found.models().stream().map(CheckedModel::model).filter(model -> model.manifest().isEmpty())
+                .forEach(model -> getLog().warn(model.name() + ": not pinned: no manifest lists it; the goal adopt writes one"));
+        PinnedCheck done = PinnedCheck.of(found, model -> model.manifest().isPresent());
+        done.pinned().lines().forEach(getLog()::info);
+        return done.report();
     }
 
     @Override

@@ -2,12 +2,16 @@ package dev.synod.maven;
 
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.inventory.Inventory;
+import dev.synod.tlc.inventory.UsedModules;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.logging.Log;
 import org.jspecify.annotations.NullMarked;
@@ -21,6 +25,8 @@ final class GoalProgress {
     /** Stands for any input of the goal. */
     static final String ANYTHING = "anything";
     private static final int MOST_NAMED = 5;
+    private static final String UNCHECKED = "unchecked ";
+    private static final String UNREACHED = "unreached ";
 
     private final Reactor reactor;
     private final Map<String, Object> data;
@@ -65,6 +71,28 @@ final class GoalProgress {
         }
     }
 
+    /** Records the warnings of an inventory. Each is logged at the end, unless another execution checks or uses its file. */
+    void leavesOut(Inventory inventory) {
+        synchronized (data) {
+            inventory.uncheckedModels().forEach((file, warning) -> data.put(prefix + UNCHECKED + file, warning.toString()));
+            inventory.unreachedSpecifications().forEach((file, warning) -> data.put(prefix + UNREACHED + file, warning.toString()));
+        }
+    }
+
+    /** Records the modules that the models of this execution reach. */
+    void uses(UsedModules used) {
+        synchronized (data) {
+            Stream.concat(used.files().stream().map(Path::toString), used.elsewhere().stream())
+                    .forEach(module -> data.put(prefix + "used " + module, true));
+        }
+    }
+
+    private void warnOfLeftOut(Log log, String kind, Predicate<Path> isCovered) {
+        String start = prefix + kind;
+        data.keySet().stream().filter(key -> key.startsWith(start) && !isCovered.test(Path.of(key.substring(start.length()))))
+                .sorted().forEach(key -> log.warn(String.valueOf(data.get(key))));
+    }
+
     private void warnOfUnlisted(Log log) {
         String listed = prefix + "listed ";
         List<String> others = data.keySet().stream().filter(key -> key.startsWith(listed) && Boolean.FALSE.equals(data.get(key)))
@@ -89,6 +117,11 @@ final class GoalProgress {
                 return;
             }
             warnOfUnlisted(log);
+            // Only a module can have several configurations, so one that is checked may still deserve its warning.
+            warnOfLeftOut(log, UNCHECKED,
+                    file -> !file.toString().endsWith(".tla") && data.containsKey(prefix + "listed " + Words.path(file)));
+            warnOfLeftOut(log, UNREACHED,
+                    file -> data.containsKey(prefix + "used " + file) || data.containsKey(prefix + "used " + file.getFileName()));
             String missing = prefix + "missing ";
             data.keySet().stream().filter(key -> key.startsWith(missing))
                     .forEach(key -> errors.put(key.substring(missing.length()), String.valueOf(data.get(key))));

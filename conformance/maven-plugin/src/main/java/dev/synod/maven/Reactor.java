@@ -76,9 +76,23 @@ record Reactor(MavenSession session, MavenProject project, MojoExecution executi
         return isByHand() ? execution.getExecutionId() : group(String.valueOf(execution.getLifecyclePhase()));
     }
 
+    /** Returns the goals and phases of the build: those of the command line, or else the top project's default. */
+    List<String> goals() {
+        MavenProject top = session.getTopLevelProject();
+        boolean byDefault = session.getGoals().isEmpty() && top != null && top.getDefaultGoal() != null;
+        return byDefault ? List.of(top.getDefaultGoal().strip().split("\\s+")) : session.getGoals();
+    }
+
+    /** Returns whether this execution has a configuration of its own, which a direct call gets only by its id. */
+    boolean hasOwnConfiguration() {
+        return project.getBuildPlugins().stream().filter(this::isSynod).anyMatch(plugin -> executions(Stream.of(plugin))
+                .anyMatch(own -> own.getId().equals(execution.getExecutionId()) && own.getConfiguration() != null
+                        && !own.getConfiguration().equals(plugin.getConfiguration())));
+    }
+
     /** A build that reaches verify is sure to run the executions of all earlier phases too. */
     private String group(String phase) {
-        boolean verifies = session.getGoals().stream().anyMatch(Set.of("verify", "install", "deploy")::contains);
+        boolean verifies = goals().stream().anyMatch(Set.of("verify", "install", "deploy")::contains);
         return verifies && UP_TO_VERIFY.matcher(phase).matches() ? "verify" : phase;
     }
 

@@ -1,7 +1,12 @@
 package dev.synod.maven;
 
+import dev.synod.explore.counterexample.BehaviourFiles;
 import dev.synod.tlc.Search;
+import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.RunOptions;
+import java.io.File;
+import java.io.IOException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -25,6 +30,10 @@ public final class SimulateMojo extends AbstractModelsMojo {
     @Parameter(property = "synod.seed", defaultValue = "1")
     private long seed;
 
+    /** The directory to write the behaviours to, as traces with each step's action and arguments. They are not written, if not set. */
+    @Parameter(property = "synod.writeBehaviours")
+    private File writeBehaviours;
+
     /** Whether to skip this goal. */
     @Parameter(property = "synod.simulate.skip", defaultValue = "false")
     private boolean skipSimulate;
@@ -42,6 +51,11 @@ public final class SimulateMojo extends AbstractModelsMojo {
     RunOptions with(RunOptions options) {
         getLog().info("Seed " + seed + ", " + behaviours + " behaviours of at most " + depth + " states of each model");
         return options.withSearch(new Search.Simulation(behaviours, depth, seed));
+    }
+
+    @Override
+    CheckedModels complete(CheckedModels found, CheckSettings settings) throws IOException {
+        return writeBehaviours == null ? found : BehaviourFiles.write(found, settings, writeBehaviours.toPath());
     }
 
     @Override

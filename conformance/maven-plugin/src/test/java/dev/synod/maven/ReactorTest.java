@@ -92,6 +92,64 @@ class ReactorTest {
     }
 
     @Test
+    void aLaterModuleAddsToTheReportsThatItShares() throws Exception {
+        model("orders/specs/Good", "INVARIANT Dark");
+        model("billing/specs/Bad", "");
+        Path sarif = root.resolve("target/all.sarif");
+        Path junit = root.resolve("target/junit");
+
+        build(root, "verify", "-fae", "-Dsynod.sarif=" + sarif, "-Dsynod.junit=" + junit).failed();
+
+        assertThat(sarif).content().containsOnlyOnce("\"ruleId\" : \"safety-failure\"").contains("specs/Good");
+        assertThat(junit.resolve("TEST-synod.specs.xml")).content()
+                .contains("tests=\"2\"", "failures=\"1\"", "name=\"Good\"", "name=\"Bad\"");
+    }
+
+    @Test
+    void executionsOfADefaultGoalCountTogether() throws Exception {
+        model("single/specs/Door", "");
+        model("single/specs/Gate", "");
+        String execution = "<execution><id>%1$s</id><phase>%2$s</phase><goals><goal>check</goal></goals><configuration>"
+                + "<engine>synod</engine><models><model><module>specs/%1$s.tla</module></model></models></configuration></execution>";
+        write("single/pom.xml", "<project><modelVersion>4.0.0</modelVersion>" + coordinates("single") + "<packaging>pom</packaging>"
+                + plugin("<executions>" + execution.formatted("Door", "test") + execution.formatted("Gate", "verify") + "</executions>")
+                        .replace("<build>", "<build><defaultGoal>verify</defaultGoal>") + "</project>");
+
+        assertThat(build(root.resolve("single")).passed()).doesNotContain("is not checked", "no model uses");
+        assertThat(root.resolve("single/target/synod/report.json")).content().contains("specs/Door", "specs/Gate");
+        assertThat(root.resolve("single/target/surefire-reports/TEST-synod.specs.xml")).content().contains("tests=\"2\"");
+    }
+
+    @Test
+    void theAdvisedCommandPinsWithTheClassPath() throws Exception {
+        model("orders/src/main/resources/specs/Light", "");
+        Files.delete(root.resolve("orders/src/main/resources/specs/Light.cfg"));
+        write("orders/specs/Draft.tla", "---- MODULE Draft ----\nVARIABLE x\nNext == x' = x\n====\n");
+        module("billing", "<dependencies><dependency>" + coordinates("orders") + "<type>pom</type></dependency></dependencies>");
+        write("billing/specs/Bad.tla", "---- MODULE Bad ----\nEXTENDS Light\n====\n");
+        write("billing/specs/Bad.cfg", "INIT Init NEXT Next");
+        write("billing/specs/manifest.json", """
+                {"sources": [], "authors": [], "tags": [], "modules": [{"path": "Bad.tla", "features": [], "models": [
+                  {"path": "Bad.cfg", "runtime": "00:00:01", "mode": "exhaustive search", "result": "success", "distinctStates": 7}]}]}
+                """);
+        String advice = "update the counts with mvn ";
+
+        String line = build(root, "verify").failed().lines().filter(each -> each.contains(advice)).findFirst().orElseThrow();
+        String command = line.substring(line.indexOf(advice) + advice.length());
+
+        assertThat(command).startsWith("synod:check -Dsynod.pin -pl :billing");
+        assertThat(build(root, command.split(" ")).passed()).contains("distinctStates 2 instead of 7");
+        assertThat(build(root, "verify").passed()).contains("Draft.tla: no model uses this specification").doesNotContain("Light.tla: no");
+    }
+
+    @Test
+    void theGoalSimulateWritesBehaviours() throws Exception {
+        build(root.resolve("orders"), "synod:simulate", "-Dsynod.behaviours=2", "-Dsynod.writeBehaviours=target/walks").passed();
+
+        assertThat(root.resolve("orders/target/walks/specs-Good/behaviour-2.ndjson")).content().contains("\"action\":\"Toggle\"");
+    }
+
+    @Test
     void aPartOfTheReactorMayHaveNoModelButNotTheWhole() throws Exception {
         assertThat(build(root.resolve("web"), "verify").passed()).contains("it has no model");
         assertThat(build(root, "-N", "verify").passed()).contains("it has no model");

@@ -25,6 +25,8 @@ import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.manifest.Workers;
 import dev.synod.tlc.process.SharedMachines;
+import dev.synod.tlc.sources.EmbeddedConfiguration;
+import dev.synod.tlc.sources.SourceTree;
 import java.io.Closeable;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +43,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -371,13 +374,21 @@ public class Audit {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the configurations that no audit checks, because they are in no folder of an algorithm or a manifest. */
+    /**
+     * Returns the configurations that no audit checks, because they are in no folder of an algorithm or a manifest. A Toolbox model,
+     * and a module with a configuration in its file, count as configurations.
+     */
     public List<Path> unauditedConfigurations() {
         Set<Path> owned = foldersOfAlgorithms();
-        List<Path> outside = ModelFinder.configurationsBelow(specs,
-                path -> owned.contains(path) || Files.exists(path.resolve(ManifestReader.FILE_NAME)));
-        return owned.contains(specs.toAbsolutePath().normalize()) ? List.of()
-                : outside.stream().filter(config -> EnclosingManifests.modelsOf(config).isEmpty()).toList();
+        Predicate<Path> audited = path -> owned.contains(path) || Files.exists(path.resolve(ManifestReader.FILE_NAME));
+        Path root = specs.toAbsolutePath().normalize();
+        if (owned.contains(root)) {
+            return List.of();
+        }
+        SourceTree tree = SourceTree.below(root, audited);
+        Stream<Path> embedded = tree.modules().stream().filter(module -> !EmbeddedConfiguration.names(module).isEmpty());
+        return Stream.of(ModelFinder.configurationsBelow(root, audited).stream(), tree.launches().stream(), embedded)
+                .flatMap(files -> files).filter(config -> EnclosingManifests.modelsOf(config).isEmpty()).toList();
     }
 
     /**

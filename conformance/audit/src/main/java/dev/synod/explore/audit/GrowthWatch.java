@@ -6,7 +6,7 @@ import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.manifest.Model;
-import dev.synod.tlc.pin.ManifestWriter;
+import dev.synod.tlc.pin.PinCommand;
 import dev.synod.tlc.result.Progress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,7 +57,7 @@ final class GrowthWatch implements CheckListener {
         model.expectation().distinctStates().ifPresent(pinned -> {
             if (progress.distinct() > FACTOR * pinned + MARGIN && Collections.frequency(searches, model.name()) == 1) {
                 outgrown = model.shortName() + " has far more than its " + Words.of(pinned, "pinned state");
-                howToPin = ManifestWriter.howToPin(model);
+                howToPin = PinCommand.advice(model);
                 checker.stop();
             }
         });

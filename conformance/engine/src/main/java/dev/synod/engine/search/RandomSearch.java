@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -20,13 +21,15 @@ public final class RandomSearch {
     private final SearchState search;
     private final int depth;
     private final long seed;
+    private final Consumer<List<State>> passed;
     private final AtomicLong nextNumber = new AtomicLong();
     /** The number of the first behaviour that has failed, or else the number of behaviours. */
     private volatile long endNumber;
     private Stop end = new Stop(Verdict.SAFE, "", List.of());
 
-    private RandomSearch(SearchState search, long behaviours, int depth, long seed) {
+    private RandomSearch(SearchState search, long behaviours, int depth, long seed, Consumer<List<State>> passed) {
         this.search = search;
+        this.passed = passed;
         this.endNumber = behaviours;
         this.depth = depth;
         this.seed = seed;
@@ -34,7 +37,13 @@ public final class RandomSearch {
 
     /** Takes some behaviours of at most so many steps. The verdict is {@code SAFE} if none of them violates anything. */
     public static SearchResult run(Model model, SearchOptions options, long behaviours, int depth, long seed) throws InterruptedException {
-        return Supervisor.run(model, options, (search, pool) -> new RandomSearch(search, behaviours, depth, seed).run(pool));
+        return run(model, options, behaviours, depth, seed, behaviour -> { });
+    }
+
+    /** Does the same, and passes on each behaviour that violates nothing. With one worker they come in the order of their numbers. */
+    public static SearchResult run(Model model, SearchOptions options, long behaviours, int depth, long seed,
+            Consumer<List<State>> passed) throws InterruptedException {
+        return Supervisor.run(model, options, (search, pool) -> new RandomSearch(search, behaviours, depth, seed, passed).run(pool));
     }
 
     private SearchResult run(ExecutorService pool) {
@@ -51,7 +60,7 @@ public final class RandomSearch {
     private void work(SimulationWorker worker, List<State> initial) {
         for (long number = nextNumber.getAndIncrement(); number < endNumber; number = nextNumber.getAndIncrement()) {
             try {
-                worker.walk(initial, depth, new Random(Value.mix(Value.mix(seed) + number)));
+                passed.accept(worker.walk(initial, depth, new Random(Value.mix(Value.mix(seed) + number))));
             } catch (Stop e) {
                 endAt(number, e);
             }

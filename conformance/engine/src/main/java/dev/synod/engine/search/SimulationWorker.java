@@ -60,8 +60,8 @@ final class SimulationWorker implements Successors {
         }
     }
 
-    /** Takes one behaviour of at most so many steps, as TLC does. */
-    void walk(List<State> initial, int depth, Random random) {
+    /** Takes one behaviour of at most so many steps, as TLC does. The returned list is reused by the next walk. */
+    List<State> walk(List<State> initial, int depth, Random random) {
         List<Integer> actions = new ArrayList<>(IntStream.range(0, actionCount).boxed().toList());
         behaviour.clear();
         search.generated.increment();
@@ -72,6 +72,7 @@ final class SimulationWorker implements Successors {
                 choices.clear();
                 expand(actions, random);
             }
+            return behaviour;
         } catch (EvalException | LimitException e) {
             throw failed(e);
         }

@@ -39,7 +39,7 @@ public final class CounterexampleFile {
     /** Writes the files, and returns the report with a note on them. An earlier counterexample of a model that now holds is removed. */
     public static CheckedModel write(CheckedModel report, Path folder, List<Path> library) throws IOException {
         Model model = report.model();
-        String name = model.name().replaceAll("[^\\w.-]", "-");
+        String name = fileName(model);
         Path file = folder.resolve(name + ".ndjson");
         List<Map<String, TlaValue>> states = report.result().stream().flatMap(result -> result.states().stream()).map(State::variables)
                 .toList();
@@ -63,8 +63,7 @@ public final class CounterexampleFile {
         OutputFile.write(file, trace.get());
         Path config = model.config().written().isEmpty() ? model.config().source()
                 : OutputFile.writeString(folder.resolve(name + ".cfg"), model.config().text());
-        String arguments = shell(file) + " --spec " + shell(model.module()) + " --cfg " + shell(config)
-                + library.stream().map(entry -> " --library " + shell(entry)).collect(Collectors.joining());
+        String arguments = arguments(file, model, config, library);
         return report.with(List.of(Finding.of(FindingKind.COUNTEREXAMPLE, "counterexample: synod replay " + arguments),
                 Finding.of(FindingKind.COUNTEREXAMPLE, "open it: synod step " + arguments)));
     }
@@ -108,7 +107,17 @@ public final class CounterexampleFile {
         }
     }
 
-    private static byte[] bytes(TraceSource source, Map<String, Value> origin) {
+    static String fileName(Model model) {
+        return model.name().replaceAll("[^\\w.-]", "-");
+    }
+
+    /** Returns the arguments with which a command validates a trace of a model. */
+    static String arguments(Path trace, Model model, Path config, List<Path> library) {
+        return shell(trace) + " --spec " + shell(model.module()) + " --cfg " + shell(config)
+                + library.stream().map(entry -> " --library " + shell(entry)).collect(Collectors.joining());
+    }
+
+    static byte[] bytes(TraceSource source, Map<String, Value> origin) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (source; TraceWriter writer = new TraceWriter(bytes, source.header().withSource(origin))) {
             for (TraceEvent event = source.next(); event != null; event = source.next()) {

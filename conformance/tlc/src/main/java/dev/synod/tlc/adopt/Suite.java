@@ -1,12 +1,17 @@
 package dev.synod.tlc.adopt;
 
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
 import dev.synod.spec.library.BundledModules;
 import dev.synod.tlc.ForeignFiles;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.inventory.Inventory;
 import dev.synod.tlc.manifest.ModelFinder;
+import dev.synod.tlc.sources.LaunchFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +36,7 @@ public final class Suite {
     private final List<Path> modules;
     private final @Nullable Path module;
     private final Path root;
+    private Supplier<Optional<Inventory>> inventory = Optional::empty;
 
     private Suite(Path root, List<Path> configurations, List<Path> modules, @Nullable Path module) {
         this.root = root;
@@ -60,7 +67,27 @@ public final class Suite {
             return new Suite(root, named.stream().map(config -> ModelFinder.model(path, config).config().source()).distinct().toList(),
                     modules, path);
         }
-        return new Suite(root, Files.isDirectory(path) ? ModelFinder.configurationsBelow(path, leftOut) : List.of(path), modules, null);
+        if (!Files.isDirectory(path)) {
+            return new Suite(root, List.of(path), modules, null);
+        }
+        Suite suite = new Suite(root, ModelFinder.configurationsBelow(path, leftOut), modules, null);
+        suite.inventory = () -> Inventory.ofCheck(path, skipped);
+        return suite;
+    }
+
+    /** Returns a warning for each model or specification of a directory that its present manifests cannot cover. */
+    public List<Finding> warnings() {
+        Inventory now = inventory.get().orElse(null);
+        if (now == null) {
+            return List.of();
+        }
+        Stream<Finding> unrecorded = now.models().stream().filter(model -> model.manifest().isEmpty())
+                .map(model -> model.config().source())
+                .filter(file -> !file.toString().endsWith(".cfg") || LaunchFile.toolboxAround(file).isPresent())
+                .map(file -> Finding.of(FindingKind.IGNORED_FILE, Place.of(Words.path(file)),
+                        "this model is not adopted, so a check expects it to pass",
+                        "To record its result, write a .cfg file for it beside its specification"));
+        return Stream.concat(unrecorded, now.warnings().stream()).toList();
     }
 
     /** Returns the configurations. */

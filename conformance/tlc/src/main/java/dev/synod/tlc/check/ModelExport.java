@@ -1,28 +1,18 @@
 package dev.synod.tlc.check;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.files.OutputFile;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.ManifestReader;
 import dev.synod.tlc.manifest.Model;
-import dev.synod.tlc.manifest.ModelExtras;
-import dev.synod.tlc.manifest.SearchMode;
+import dev.synod.tlc.pin.ManifestWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Writes models for people with other tools: a folder for each folder of specifications, in it every module that the models
@@ -30,8 +20,6 @@ import java.util.Optional;
  * schema of {@code tlaplus/Examples}.
  */
 public final class ModelExport {
-
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     private final List<Path> library;
     private final Path folder;
@@ -85,74 +73,23 @@ public final class ModelExport {
 
     private List<Path> write(Path source, List<Model> models) throws IOException {
         Path target = Files.createDirectories(folder.resolve(source.getFileName()));
-        Map<Path, List<Model>> byModule = new LinkedHashMap<>();
+        ManifestWriter manifest = ManifestWriter.replacing(target.resolve(ManifestReader.FILE_NAME), folder);
+        if (models.get(0).manifest().isPresent()) {
+            manifest.copyCredits(models.get(0).manifest().get());
+        }
         List<Path> written = new ArrayList<>();
         for (Model model : models) {
-            byModule.computeIfAbsent(model.module(), m -> new ArrayList<>()).add(model);
             Path config = target.resolve(model.config().fileName());
             OutputFile.writeString(config, model.config().text());
             written.add(config);
+            manifest.addCopy(model, target.resolve(model.module().getFileName()), config);
         }
-        for (Path module : byModule.keySet()) {
+        for (Path module : models.stream().map(Model::module).distinct().toList()) {
             for (Path reached : ModuleScan.files(module, library)) {
                 OutputFile.copy(reached, target.resolve(reached.getFileName()));
             }
         }
-        OutputFile.write(target.resolve(ManifestReader.FILE_NAME), JSON.writeValueAsBytes(manifest(target, models, byModule)));
+        manifest.write();
         return written;
-    }
-
-    private static ObjectNode manifest(Path target, List<Model> models, Map<Path, List<Model>> byModule)
-            throws IOException {
-        ObjectNode manifest = JSON.createObjectNode();
-        Optional<Path> original = models.get(0).manifest();
-        JsonNode fields = original.isPresent() ? JSON.readTree(original.get().toFile()) : JSON.createObjectNode();
-        for (String key : List.of("sources", "authors", "tags")) {
-            manifest.set(key, fields.path(key).isArray() ? fields.get(key) : JSON.createArrayNode());
-        }
-        ArrayNode modules = manifest.putArray("modules");
-        byModule.forEach((module, of) -> {
-            ObjectNode node = modules.addObject();
-            node.put("path", target.getFileName() + "/" + module.getFileName());
-            ArrayNode features = node.putArray("features");
-            if (of.get(0).composesActions()) {
-                features.add("action composition");
-            }
-            ArrayNode list = node.putArray("models");
-            of.forEach(model -> list.add(model(target, model)));
-        });
-        return manifest;
-    }
-
-    private static ObjectNode model(Path target, Model model) {
-        ObjectNode node = JSON.createObjectNode();
-        node.put("path", target.getFileName() + "/" + model.config().fileName());
-        node.put("runtime", model.runtime().map(ModelExport::clock).orElse(model.deep() ? "unknown" : clock(Duration.ZERO)));
-        if (model.mode() instanceof SearchMode.Simulate simulate) {
-            node.putObject("mode").putObject("simulate").put("traceCount", simulate.traceCount());
-        } else {
-            node.put("mode", model.mode().label());
-        }
-        Expectation expected = model.expectation();
-        node.put("result", expected.result().label());
-        expected.distinctStates().ifPresent(count -> node.put("distinctStates", count));
-        expected.totalStates().ifPresent(count -> node.put("totalStates", count));
-        expected.stateDepth().ifPresent(depth -> node.put("stateDepth", depth));
-        model.workers().ifPresent(workers -> {
-            if (workers.count().isPresent()) {
-                node.put("workers", workers.count().getAsInt());
-            } else {
-                node.put("workers", "auto");
-            }
-        });
-        if (!ModelExtras.of(model).options().isEmpty()) {
-            node.putObject("synod").put("options", ModelExtras.of(model).options());
-        }
-        return node;
-    }
-
-    /** Returns a time as manifests have it. */
-    static String clock(Duration time) {
-        return String.format(Locale.ROOT, "%02d:%02d:%02d", time.toHours(), time.toMinutesPart(), time.toSecondsPart());
     }
 }

@@ -38,7 +38,7 @@ public enum ModelVerdict implements dev.synod.tlc.check.Verdict {
     }
 
     /** Returns the verdict on several models together. */
-    static ModelVerdict gravest(List<ModelVerdict> verdicts) {
+    public static ModelVerdict gravest(List<ModelVerdict> verdicts) {
         return Stream.of(UNEXPECTED, UNUSABLE, UNDECIDED, UNSUPPORTED, AS_EXPECTED).filter(verdicts::contains).findFirst().orElse(SKIPPED);
     }
 }

@@ -23,7 +23,7 @@ import dev.synod.tlc.manifest.ModelConfig;
 import dev.synod.tlc.manifest.ModelExtras;
 import dev.synod.tlc.manifest.SearchMode;
 import dev.synod.tlc.manifest.ToolboxOptions;
-import dev.synod.tlc.pin.ManifestWriter;
+import dev.synod.tlc.pin.PinCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,7 +155,7 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
             notes.add(Finding.of(FindingKind.CHECKER_NOTE, "checked with the manifest's options " + extras.options()));
         }
         PinnedProperties.unpinned(given).values().forEach(names -> notes.add(Finding.of(FindingKind.CHECKER_NOTE,
-                "the manifest does not pin " + String.join(", ", names) + " yet; update it " + ManifestWriter.howToPin(given))));
+                "the manifest does not pin " + String.join(", ", names) + " yet; update it " + PinCommand.advice(given))));
         return notes;
     }
 

@@ -126,7 +126,7 @@ public final class Pinning {
     /** Returns the runtime to record, as a manifest has it. */
     @API(status = API.Status.INTERNAL)
     public static String runtime(Outcome outcome) {
-        return ModelExport.clock(Duration.ofSeconds(Math.max(1, (millis(outcome) + 999) / 1000)));
+        return ManifestWriter.clock(Duration.ofSeconds(Math.max(1, (millis(outcome) + 999) / 1000)));
     }
 
     /** Returns the figures of an outcome that another run would repeat, by their keys in a manifest. */

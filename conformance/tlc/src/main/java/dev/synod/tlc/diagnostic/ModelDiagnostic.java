@@ -12,7 +12,7 @@ import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.check.ResultKind;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
-import dev.synod.tlc.pin.ManifestWriter;
+import dev.synod.tlc.pin.PinCommand;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.State;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ public final class ModelDiagnostic {
         if (report.model().expectation().result() != ExpectedResult.SUCCESS) {
             row("result", "fails as expected" + report.result().flatMap(CounterexampleText::property).map(text -> ": " + text).orElse(""));
         }
-        row("fix", "If the change is intended, update the counts " + ManifestWriter.howToPin(report.model()));
+        row("fix", "If the change is intended, update the counts " + PinCommand.advice(report.model()));
     }
 
     private void failure() {

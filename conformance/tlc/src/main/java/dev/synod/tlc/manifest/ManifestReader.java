@@ -131,7 +131,7 @@ public final class ManifestReader {
         Optional<LocatedJson> exclude = Optional.ofNullable(json.fields().get("synod")).map(own -> own.fields().get("exclude"));
         exclude.map(LocatedJson::fields).orElse(Map.of()).forEach((path, reason) -> {
             Path config = resolve(file.toAbsolutePath().normalize().getParent(), reason.withText(path));
-            if (!path.endsWith(".cfg") || !Files.isRegularFile(config)) {
+            if (Stream.of(".cfg", ".launch", ".tla").noneMatch(path::endsWith) || !Files.isRegularFile(config)) {
                 throw reason.wrong('"' + path + "\", but there is no such configuration", "the path of one, relative to the manifest",
                         "correct the path, or remove the exclusion");
             } else if (reason.text().isBlank()) {

@@ -114,7 +114,10 @@ public record Model(String name, Path module, ModelConfig config, SearchMode mod
 
     /** Makes the name of a model from its folder and its short name. */
     static String nameOf(Path folder, String shortName) {
-        return folder.getFileName() + "/" + shortName;
+        // The Toolbox calls the first model of every specification Model_1, so the specification's name comes before that.
+        String around = folder.getParent() == null ? "" : String.valueOf(folder.getParent().getFileName());
+        String specification = around.endsWith(".toolbox") ? around.substring(0, around.lastIndexOf('.')) + "/" : "";
+        return specification + folder.getFileName() + "/" + shortName;
     }
 
     /**

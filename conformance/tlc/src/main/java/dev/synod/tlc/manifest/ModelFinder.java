@@ -11,21 +11,19 @@ import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.cache.UserCache;
 import dev.synod.tlc.pairing.ModulePairing;
+import dev.synod.tlc.sources.EmbeddedConfiguration;
+import dev.synod.tlc.sources.LaunchFile;
+import dev.synod.tlc.sources.SourceTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileSystemLoopException;
-import java.nio.file.FileVisitOption;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -37,9 +35,6 @@ import org.apiguardian.api.API;
 
 /** Finds the models that a path stands for. */
 public final class ModelFinder {
-
-    /** Folders that hold what builds and tools leave behind. */
-    private static final Set<String> NOT_SOURCES = Set.of("target", "node_modules");
 
     private static final String MODULE = ".tla";
     private static final String CONFIG = ".cfg";
@@ -59,18 +54,12 @@ public final class ModelFinder {
         return files(folder, ManifestReader.FILE_NAME);
     }
 
-    /** Returns whether {@link ModelConfig#file} wrote the folder, in a work folder that lies among the specifications. */
-    private static boolean isGenerated(Path folder) {
-        return folder.getParent() != null && folder.getParent().endsWith("configurations")
-                && folder.getFileName().toString().matches("[0-9a-f]{8}");
-    }
-
     private static List<Path> files(Path folder, String ending) {
         return files(folder, ending, path -> false);
     }
 
     private static List<Path> files(Path folder, String ending, Predicate<Path> skipped) {
-        return files(folder, name -> name.endsWith(ending), skipped);
+        return SourceTree.files(folder, name -> name.endsWith(ending), skipped);
     }
 
     /**
@@ -83,7 +72,8 @@ public final class ModelFinder {
     public static List<String> ignoredForCase(Path folder, Predicate<Path> skipped) {
         Predicate<String> miscased = name -> name.matches("(?i).*\\.(tla|cfg)") && !name.endsWith(MODULE) && !name.endsWith(CONFIG);
         try {
-            return !Files.isDirectory(folder) ? List.of() : files(folder.toAbsolutePath().normalize(), miscased, skipped).stream()
+            return !Files.isDirectory(folder) ? List.of()
+                    : SourceTree.files(folder.toAbsolutePath().normalize(), miscased, skipped).stream()
                     .map(file -> Finding.of(FindingKind.IGNORED_FILE, Place.of(Words.path(file)),
                             "this file is not read, because its extension is not in lower case", "Rename it").toString()).toList();
         } catch (UncheckedIOException unreadable) {
@@ -92,49 +82,11 @@ public final class ModelFinder {
         }
     }
 
-    private static List<Path> files(Path folder, Predicate<String> wanted, Predicate<Path> skipped) {
-        List<Path> found = new ArrayList<>();
-        try {
-            Path real = folder.toRealPath();
-            Set<Path> linked = new HashSet<>();
-            Files.walkFileTree(folder, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
-                @Override
-                public FileVisitResult preVisitDirectory(Path visited, BasicFileAttributes attributes) throws IOException {
-                    String name = visited.getFileName() == null ? "" : visited.getFileName().toString();
-                    boolean skip = !visited.equals(folder) && (NOT_SOURCES.contains(name) || isGenerated(visited) || name.startsWith(".")
-                            || skipped.test(visited) || Files.isSymbolicLink(visited) && isSeenElsewhere(visited.toRealPath()));
-                    return skip ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
-                }
-
-                /** A link is followed once, and only to a folder that neither contains the searched one nor is part of it. */
-                private boolean isSeenElsewhere(Path target) {
-                    return target.startsWith(real) || real.startsWith(target) || !linked.add(target);
-                }
-
-                @Override
-                public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-                    return failure instanceof FileSystemLoopException ? FileVisitResult.CONTINUE : super.visitFileFailed(file, failure);
-                }
-
-                @Override
-                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                    if (wanted.test(file.getFileName().toString()) && !skipped.test(file)) {
-                        found.add(file);
-                    }
-                    return FileVisitResult.CONTINUE;
-                }
-            });
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        found.sort(null);
-        return found;
-    }
-
     /**
      * Finds the models that a path stands for: a manifest, with the siblings beside it, or these alone; a folder with
      * manifests below it, or, if there are none, with modules and configurations; a module with a configuration of the
-     * same name beside it; a configuration; or a model of the Toolbox ({@code .launch}), which a folder stands for only if it has no other.
+     * same name beside it; a configuration; or a model of the Toolbox ({@code .launch}). A folder stands for a Toolbox model, or
+     * for a configuration inside a module's file, if the directory of that module has no configuration and no manifest.
      *
      * <p>In a folder without a manifest every configuration that none names is a model that has to succeed. Its module is the one of the
      * same name beside it, or else the one with the longest name that the configuration's begins with:
@@ -169,7 +121,8 @@ public final class ModelFinder {
     }
 
     private static Model refused(Path config, UnusableInputException reason) {
-        return successful(moduleBeside(config).orElse(config.resolveSibling(nameOf(config) + MODULE)), config).refused(reason.getMessage());
+        Path module = SourceTree.moduleBeside(config).orElse(config.resolveSibling(nameOf(config) + MODULE));
+        return successful(module, config).refused(reason.getMessage());
     }
 
     /**
@@ -186,7 +139,7 @@ public final class ModelFinder {
         if (!configs.isEmpty() && others.size() == 1 && others.get(0).toString().endsWith(MODULE)) {
             Path module = others.get(0);
             if (!Files.exists(module.resolveSibling(moduleName(module) + CONFIG))
-                    || configs.stream().anyMatch(config -> moduleBeside(config).isEmpty())) {
+                    || configs.stream().anyMatch(config -> SourceTree.moduleBeside(config).isEmpty())) {
                 return configs.stream().map(config -> model(module, config)).distinct().toList();
             }
         }
@@ -259,16 +212,18 @@ public final class ModelFinder {
 
     private static List<Model> below(Path path, Predicate<Path> skipped, BiFunction<Path, UnusableInputException, Model> stray,
             Supplier<Path> work) {
+        SourceTree tree = SourceTree.below(path, skipped);
         List<Manifest> read = new ArrayList<>();
         Map<Path, UnusableInputException> broken = new LinkedHashMap<>();
-        for (Path manifest : files(path, ManifestReader.FILE_NAME, skipped)) {
+        for (Path manifest : tree.files(ManifestReader.FILE_NAME)) {
             try {
                 read.add(ManifestReader.read(manifest));
             } catch (UnusableInputException e) {
                 broken.put(manifest.toAbsolutePath().normalize(), e);
             }
         }
-        List<Path> configs = files(read.isEmpty() ? path : path.toAbsolutePath().normalize(), CONFIG, skipped);
+        List<Path> configs = tree.files(CONFIG).stream()
+                .map(config -> read.isEmpty() ? config : config.toAbsolutePath().normalize()).toList();
         List<Model> models = new ArrayList<>(read.stream().flatMap(manifest -> manifest.models().stream()).toList());
         read.forEach(manifest -> models.addAll(ManifestReader.excluded(manifest)));
         models.addAll(unlisted(configs.stream().filter(config -> !broken.containsKey(manifestBeside(config))).toList(), read, stray));
@@ -284,11 +239,32 @@ public final class ModelFinder {
             }
             own.forEach(config -> models.add(stray.apply(config, reason)));
         });
-        if (models.isEmpty() && read.isEmpty()) {
-            files(path, ToolboxModel.EXTENSION, skipped).stream().filter(ToolboxModel::isCurrent)
-                    .forEach(launch -> models.add(launched(launch, stray, work)));
-        }
+        Set<Path> taken = directoriesWithModels(models, read);
+        Set<Path> sources = models.stream().map(model -> model.config().source()).collect(Collectors.toSet());
+        Predicate<Path> isAlone = file -> !sources.contains(file) && !taken.contains(LaunchFile.specificationDirectory(file));
+        tree.launches().stream().filter(isAlone).filter(launch -> !sources.contains(LaunchFile.generatedConfiguration(launch)))
+                .forEach(launch -> models.add(launched(launch, stray, work)));
+        tree.modules().stream().filter(isAlone).forEach(module -> embedded(module).ifPresent(models::add));
         return models;
+    }
+
+    /**
+     * Returns the directories with a manifest, a configuration or its module. A Toolbox model there is often a large one, or the
+     * forerunner of a configuration, so it is named in a warning and not run. What the Toolbox has generated does not count.
+     */
+    private static Set<Path> directoriesWithModels(List<Model> models, List<Manifest> manifests) {
+        Stream<Path> ofModels = models.stream().flatMap(model -> Stream.of(model.module(), model.config().source()));
+        Stream<Path> ofManifests = manifests.stream().flatMap(manifest ->
+                Stream.concat(Stream.of(manifest.file()), manifest.modules().stream().map(Manifest.Module::file)));
+        return Stream.concat(ofModels, ofManifests).map(file -> file.toAbsolutePath().normalize().getParent()).collect(Collectors.toSet());
+    }
+
+    /** Returns the model of a module whose file has a configuration too. */
+    private static Optional<Model> embedded(Path module) {
+        String name = moduleName(module);
+        return EmbeddedConfiguration.of(module).map(text -> new Model(Model.nameOf(module), module,
+                new ModelConfig(name, module, OptionalInt.empty(), Optional.of(text)), new SearchMode.Exhaustive(), Expectation.success(),
+                Optional.empty(), Optional.empty(), false, Optional.empty(), false, module.getParent(), Optional.empty()));
     }
 
     private static List<Model> find(Path path, BiFunction<Path, UnusableInputException, Model> stray) {
@@ -315,7 +291,7 @@ public final class ModelFinder {
         if (name.endsWith(CONFIG)) {
             return configured(path.toAbsolutePath().normalize(), stray);
         }
-        if (name.endsWith(ToolboxModel.EXTENSION)) {
+        if (name.endsWith(LaunchFile.EXTENSION)) {
             return List.of(launched(path, stray, UserCache::folder));
         }
         if (name.endsWith(".json")) {
@@ -446,7 +422,7 @@ public final class ModelFinder {
             return stray.apply(config, notListed(manifest, config));
         }
         try {
-            return moduleBeside(config).map(module -> successful(module, config))
+            return SourceTree.moduleBeside(config).map(module -> successful(module, config))
                     .orElseGet(() -> successful(pairing.moduleOf(config), config));
         } catch (UnusableInputException e) {
             return stray.apply(config, e);
@@ -470,21 +446,10 @@ public final class ModelFinder {
             if (name.endsWith(EXAMPLES)) {
                 return ConfigFile.parse(text).behaviour();
             }
-            return moduleBeside(config).isPresent() || ConfigParser.isForTlc(text) || alsoEmpty && text.isBlank();
+            return SourceTree.moduleBeside(config).isPresent() || ConfigParser.isForTlc(text) || alsoEmpty && text.isBlank();
         } catch (IOException unreadable) {
             return !Files.isDirectory(config);
         }
-    }
-
-    private static Optional<Path> moduleBeside(Path config) {
-        String name = nameOf(config);
-        for (int length = name.length(); length > 0; length--) {
-            Path module = config.resolveSibling(name.substring(0, length) + MODULE);
-            if (Files.isRegularFile(module)) {
-                return Optional.of(module);
-            }
-        }
-        return Optional.empty();
     }
 
     private static String nameOf(Path config) {
@@ -495,8 +460,9 @@ public final class ModelFinder {
     private static Model module(Path path, String name) {
         Path config = path.resolveSibling(name.substring(0, name.length() - MODULE.length()) + CONFIG);
         if (!Files.isRegularFile(config)) {
-            throw new UnusableInputException(path.toString(), "no " + config.getFileName() + " beside the module",
-                    "a configuration of the same name", "add it, name a configuration too, or name a manifest");
+            return embedded(path.toAbsolutePath().normalize()).orElseThrow(() -> new UnusableInputException(path.toString(),
+                    "no " + config.getFileName() + " beside the module", "a configuration of the same name",
+                    "add it, name a configuration too, or name a manifest"));
         }
         return EnclosingManifests.withExtras(config).isEmpty() ? successful(path, config) : model(path, config);
     }
@@ -539,7 +505,10 @@ public final class ModelFinder {
     }
 
     private static boolean fits(Pattern pattern, Model model) {
-        return pattern.matcher(model.name()).matches() || pattern.matcher(model.shortName()).matches()
+        // A model that the Toolbox has generated is also selected without the name of its specification.
+        String inFolder = model.name().replaceFirst("^[^/]*/(?=.*/)", "");
+        return pattern.matcher(model.name()).matches() || pattern.matcher(inFolder).matches()
+                || pattern.matcher(model.shortName()).matches()
                 || pattern.matcher(model.moduleName()).matches();
     }
 }

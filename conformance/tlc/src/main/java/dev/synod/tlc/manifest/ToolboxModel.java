@@ -9,6 +9,7 @@ import dev.synod.spec.pluscal.Renewal;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.sources.LaunchFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -35,12 +36,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class ToolboxModel {
-    static final String EXTENSION = ".launch";
-
     private static final String MODULE = "ToolboxModel";
     private static final String NAME = "\\w+";
-    /** Name, parameters, value, whether that consists of model values, and whether they are symmetric. Old files lack the last two. */
-    private static final Pattern ASSIGNMENT = Pattern.compile("([^;]+);([^;]*);(.*?)(?:;([01])(?:;([01]))?)?", Pattern.DOTALL);
 
     private final Path launch;
     private final LaunchFile file;
@@ -55,15 +52,6 @@ final class ToolboxModel {
         this.file = new LaunchFile(launch);
     }
 
-    /** Returns whether a file is a model of the Toolbox, and none of its snapshots. */
-    static boolean isCurrent(Path file) {
-        // Eclipse's other launch files are not named after a module.
-        String name = String.valueOf(file.getFileName());
-        boolean besideModule = name.contains("___") && Files.isRegularFile(file.resolveSibling(name.replaceFirst("___.*", ".tla")));
-        return (besideModule || String.valueOf(file.toAbsolutePath().normalize().getParent()).endsWith(".toolbox"))
-                && !file.toString().matches(".*_SnapShot_\\d+\\.launch");
-    }
-
     /** Reads a model. Like the Toolbox, it copies the specification's modules next to the generated one, in a folder of the cache. */
     static Model read(Path launch, Path cache) {
         try {
@@ -74,14 +62,8 @@ final class ToolboxModel {
     }
 
     private Model model(Path cache) throws IOException {
-        Path beside = Objects.requireNonNull(launch.getParent());
-        Path above = beside.resolve("..").normalize();
-        // A module in the Toolbox's own folder is a copy, so the original above it comes first.
-        Path folder = (beside.toString().endsWith(".toolbox") ? Stream.of(above, beside) : Stream.of(beside, above))
-                .filter(place -> setting("specName").matches(NAME) && Files.isRegularFile(place.resolve(setting("specName") + ".tla")))
-                .findFirst().orElseThrow(() -> unusable("a model of \"" + setting("specName") + "\"",
-                        "a module of that name in " + above + " or beside the launch file"));
-        Path spec = folder.resolve(setting("specName") + ".tla");
+        Path spec = file.specification();
+        Path folder = Objects.requireNonNull(spec.getParent());
         translate(spec);
         Path work = cache.resolve("toolbox").resolve(new ContentHash().add("launch", launch.toString()).hex().substring(0, 12));
         Path module = work.resolve(MODULE + ".tla");
@@ -92,7 +74,7 @@ final class ToolboxModel {
         files.put(module, ("---- MODULE " + MODULE + " ----\nEXTENDS " + setting("specName") + ", TLC\n" + declarations
                 + setting("modelParameterNewDefinitions") + "\n" + definitions + "====\n").getBytes(StandardCharsets.UTF_8));
         refresh(work, files);
-        String name = launch.getFileName().toString().replaceFirst("^.*?___", "").replaceFirst("\\.launch$", "");
+        String name = file.modelName();
         return new Model(setting("specName") + "/" + name, module,
                 new ModelConfig(name, launch, OptionalInt.empty(), Optional.of(config.toString())), new SearchMode.Exhaustive(),
                 Expectation.success(), Optional.empty(), Optional.empty(), false, Optional.empty(), false, folder, Optional.empty());
@@ -176,7 +158,7 @@ final class ToolboxModel {
     }
 
     private void assign(String assignment, Path spec) throws IOException {
-        Matcher parts = ASSIGNMENT.matcher(assignment);
+        Matcher parts = LaunchFile.ASSIGNMENT.matcher(assignment);
         if (!parts.matches() || parts.group(3).isBlank()) {
             throw unusable("the assignment \"" + assignment + "\"", "one with a value, such as \"N;;3;0;0\"");
         }

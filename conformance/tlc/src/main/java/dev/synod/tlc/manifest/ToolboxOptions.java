@@ -1,5 +1,6 @@
 package dev.synod.tlc.manifest;
 
+import dev.synod.tlc.sources.LaunchFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ public final class ToolboxOptions {
 
     /** Returns whether a file is a model of the Toolbox, by its name. */
     public static boolean isModel(Path file) {
-        return file.toString().endsWith(ToolboxModel.EXTENSION);
+        return file.toString().endsWith(LaunchFile.EXTENSION);
     }
 
     /** Returns the model's Java properties that may change its result. They are not applied, because they could lift a permission. */

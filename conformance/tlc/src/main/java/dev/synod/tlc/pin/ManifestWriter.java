@@ -1,6 +1,7 @@
 package dev.synod.tlc.pin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.files.OutputFile;
@@ -8,13 +9,14 @@ import dev.synod.spec.config.SourceText;
 import dev.synod.spec.pluscal.Renewal;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.Words;
+import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.JsonText;
 import dev.synod.tlc.manifest.Manifest;
 import dev.synod.tlc.manifest.ManifestReader;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelExtras;
+import dev.synod.tlc.manifest.SearchMode;
 import dev.synod.tlc.manifest.SiblingsReader;
 import java.io.File;
 import java.io.IOException;
@@ -23,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -67,11 +70,55 @@ public final class ManifestWriter {
         }
     }
 
-    /** Returns how to update a model's counts, as "with COMMAND". Only those in a manifest can be pinned. */
-    public static String howToPin(Model model) {
-        String selection = model.deep() ? " --deep --model " + Words.shell(model.shortName()) : "";
-        return model.manifest().map(file -> "with synod check --pin " + Words.shell(Words.path(file)) + selection)
-                .orElse("where the model is declared");
+    private ManifestWriter(Path file, Path root) {
+        this.file = file;
+        this.root = root;
+        folder = Objects.requireNonNull(file.getParent());
+        json = new JsonText(EMPTY);
+    }
+
+    /** Starts an empty manifest, which replaces the file if that exists. Its paths begin at a root. */
+    public static ManifestWriter replacing(Path file, Path root) {
+        return new ManifestWriter(file, root);
+    }
+
+    /** Returns a time as manifests have it. */
+    public static String clock(Duration time) {
+        return String.format(Locale.ROOT, "%02d:%02d:%02d", time.toHours(), time.toMinutesPart(), time.toSecondsPart());
+    }
+
+    /** Takes over the sources, authors and tags of another manifest. */
+    public void copyCredits(Path original) throws IOException {
+        JsonText.Node fields = new JsonText(SourceText.read(original)).root();
+        for (String key : List.of("sources", "authors", "tags")) {
+            fields.field(key).map(JsonText.Node::items).orElse(List.of())
+                    .forEach(item -> append(node(key), NODES.textNode(item.scalar())));
+        }
+    }
+
+    /** Adds a model whose files were copied, with all that is expected of the original. */
+    public void addCopy(Model original, Path module, Path config) {
+        addModule(module, original.composesActions());
+        Expectation expected = original.expectation();
+        String untimed = original.deep() ? "unknown" : clock(Duration.ZERO);
+        ObjectNode entry = entry(config, original.runtime().map(ManifestWriter::clock).orElse(untimed), original.mode(),
+                expected.result());
+        expected.distinctStates().ifPresent(count -> entry.put("distinctStates", count));
+        expected.totalStates().ifPresent(count -> entry.put("totalStates", count));
+        expected.stateDepth().ifPresent(depth -> entry.put("stateDepth", depth));
+        original.workers().ifPresent(workers -> workers.count()
+                .ifPresentOrElse(count -> entry.put("workers", count), () -> entry.put("workers", "auto")));
+        ModelExtras extras = ModelExtras.of(original);
+        ObjectNode own = ownKeys(expected.violates(), extras.options());
+        if (original.runtime().filter(runtime -> runtime.compareTo(Model.QUICK) > 0 != original.deep()).isPresent()) {
+            own.put("deep", original.deep());
+        }
+        extras.pinned().forEach((key, names) -> names.forEach(own.putArray(key)::add));
+        // The schema of other tools has no such key, so it is left out where it is not needed.
+        if (!own.isEmpty()) {
+            entry.set(SYNOD, own);
+        }
+        append(modelsOf(module), entry);
     }
 
     /** Returns where the manifest's paths begin. */
@@ -82,26 +129,47 @@ public final class ManifestWriter {
     /** Adds a model with the result to expect, and pins it. The properties are those that it may have violated. */
     public void addModel(Model model, String options, ExpectedResult result, List<String> properties, Measured measured,
             List<Path> library) throws IOException {
-        if (!modules.contains(model.module())) {
-            ObjectNode module = NODES.objectNode().put("path", relative(root, model.module()));
-            module.putArray("features");
-            module.putArray("models");
-            append(node("modules"), module);
-            modules.add(model.module());
-        }
-        ObjectNode entry = NODES.objectNode().put("path", relative(root, model.config().source()))
-                .put("runtime", measured.runtime()).put("mode", model.mode().label()).put("result", result.label());
-        ObjectNode own = entry.putObject(SYNOD);
-        if (properties.size() == 1) {
-            own.put("violates", properties.get(0));
-        }
-        if (!options.isEmpty()) {
-            own.put("options", options);
-        }
+        addModule(model.module(), false);
+        ObjectNode entry = entry(model.config().source(), measured.runtime(), model.mode(), result);
+        ObjectNode own = ownKeys(properties.size() == 1 ? Optional.of(properties.get(0)) : Optional.empty(), options);
+        entry.set(SYNOD, own);
         ModelExtras.checkedBy(model).keySet().forEach(own::putArray);
         int position = modelsOf(model.module()).items().size();
         append(modelsOf(model.module()), entry);
         pin(modelsOf(model.module()).items().get(position), model, measured, library);
+    }
+
+    private void addModule(Path module, boolean composesActions) {
+        if (modules.contains(module)) {
+            return;
+        }
+        ObjectNode entry = NODES.objectNode().put("path", relative(root, module));
+        ArrayNode features = entry.putArray("features");
+        if (composesActions) {
+            features.add("action composition");
+        }
+        entry.putArray("models");
+        append(node("modules"), entry);
+        modules.add(module);
+    }
+
+    private ObjectNode entry(Path config, String runtime, SearchMode mode, ExpectedResult result) {
+        ObjectNode entry = NODES.objectNode().put("path", relative(root, config)).put("runtime", runtime);
+        if (mode instanceof SearchMode.Simulate simulate) {
+            entry.putObject("mode").putObject("simulate").put("traceCount", simulate.traceCount());
+        } else {
+            entry.put("mode", mode.label());
+        }
+        return entry.put("result", result.label());
+    }
+
+    private static ObjectNode ownKeys(Optional<String> violates, String options) {
+        ObjectNode own = NODES.objectNode();
+        violates.ifPresent(property -> own.put("violates", property));
+        if (!options.isEmpty()) {
+            own.put("options", options);
+        }
+        return own;
     }
 
     private JsonText.Node modelsOf(Path module) {

@@ -2,7 +2,6 @@ package dev.synod.tlc.process;
 
 import dev.synod.files.OutputFile;
 import dev.synod.files.TemporaryFiles;
-import dev.synod.spec.config.SourceText;
 import dev.synod.spec.library.BundledModules;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModelRun;
@@ -15,6 +14,7 @@ import dev.synod.tlc.output.PrintedErrors;
 import dev.synod.tlc.output.TlcPrinter;
 import dev.synod.tlc.output.ToolFeatures;
 import dev.synod.tlc.result.CheckResult;
+import dev.synod.tlc.sources.EmbeddedConfiguration;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,8 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs TLC on its own command line, with Synod's repairs and library modules. TLC's output and exit status are passed on. */
@@ -238,9 +236,8 @@ public final class TlcCommandLine {
             return Optional.of(file);
         }
         String base = file.getFileName().toString().replaceFirst("\\.tla$", "");
-        Matcher section = Pattern.compile("(?s)-{4,}\\s*CONFIG\\s+" + Pattern.quote(base) + "\\s*-{4,}(.*?)(?:={4,}|\\z)")
-                .matcher(SourceText.read(file));
-        return section.find() ? Optional.of(OutputFile.writeString(work.resolve(base + ".cfg"), section.group(1))) : Optional.empty();
+        Optional<String> section = EmbeddedConfiguration.of(file);
+        return section.isEmpty() ? Optional.empty() : Optional.of(OutputFile.writeString(work.resolve(base + ".cfg"), section.get()));
     }
 
     private static Path withExtension(String name, String extension) {

@@ -118,7 +118,7 @@ public final class JUnitReport {
             suite.append(folder.getName(at)).append('.');
         }
         String name = report.model().name();
-        return suite.append(name, 0, name.indexOf('/')).toString().replaceAll("[^A-Za-z0-9._-]", "-");
+        return suite.append(name, 0, name.lastIndexOf('/')).toString().replaceAll("[^A-Za-z0-9._-]", "-");
     }
 
     private void write(String suite, List<CheckedModel> reports, XMLStreamWriter xml) throws XMLStreamException {

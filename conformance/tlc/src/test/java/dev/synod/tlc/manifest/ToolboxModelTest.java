@@ -3,6 +3,7 @@ package dev.synod.tlc.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.tlc.sources.LaunchFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,8 +75,8 @@ class ToolboxModelTest {
 
         assertThat(read(LAUNCH).folder()).isEqualTo(folder);
         assertThat(ToolboxModel.read(Files.copy(launch, inner.resolve("Small.launch")), folder.resolve("cache")).folder()).isEqualTo(inner);
-        assertThat(ToolboxModel.isCurrent(inner.resolve("Lock___Small.launch"))).isTrue();
-        assertThat(ToolboxModel.isCurrent(inner.resolve("Server.launch"))).isFalse();
+        assertThat(LaunchFile.isCurrent(inner.resolve("Lock___Small.launch"))).isTrue();
+        assertThat(LaunchFile.isCurrent(inner.resolve("Server.launch"))).isFalse();
     }
 
     @Test

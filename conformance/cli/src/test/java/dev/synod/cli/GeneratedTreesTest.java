@@ -1,0 +1,187 @@
+package dev.synod.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.files.OutputFile;
+import dev.synod.tlc.ModuleScan;
+import dev.synod.tlc.inventory.Inventory;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelFinder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whatever the layout of a tree, a seeded violation fails the check or its file is named in a warning. */
+class GeneratedTreesTest {
+    private static final long SEED = Long.getLong("synod.seed", 1);
+    private static final List<String> DIRECTORIES = List.of("", "specs", "specs/a", "specs/a/b", "other/specs");
+
+    @TempDir
+    Path folder;
+
+    /** The ways in which a specification has a model, or has lost it. */
+    private enum Layout { SAME_NAME, LONGER_NAME, MANIFEST, LAUNCH, GENERATED, EDITED_LAUNCH, EMBEDDED, RENAMED, ALONE }
+
+    private static String module(String name, int period) {
+        return "---- MODULE " + name + " ----\nEXTENDS Naturals\nVARIABLE n\nSpec == n = 0 /\\ [][n' = (n + 1) % "
+                + period + "]_n\nFits == n <= 3\nTyped == n \\in Nat\n====\n";
+    }
+
+    private static String launch(String name) {
+        return "<launchConfiguration><stringAttribute key='specName' value='" + name + "'/>"
+                + "<intAttribute key='modelBehaviorSpecType' value='1'/>"
+                + "<stringAttribute key='modelBehaviorSpec' value='Spec'/>"
+                + "<listAttribute key='modelCorrectnessInvariants'><listEntry value='1Fits'/></listAttribute>"
+                + "</launchConfiguration>";
+    }
+
+    /** Writes a specification that violates Fits if it is faulty. */
+    private static void write(Path directory, String name, Layout layout, boolean faulty) throws IOException {
+        String module = module(name, faulty ? 5 : 4);
+        String config = "SPECIFICATION Spec\nINVARIANT Fits\n";
+        Path toolbox = directory.resolve(name + ".toolbox");
+        OutputFile.writeString(directory.resolve(name + ".tla"),
+                layout == Layout.EMBEDDED ? module + "---- CONFIG " + name + " ----\n" + config + "====\n" : module);
+        switch (layout) {
+            case SAME_NAME -> OutputFile.writeString(directory.resolve(name + ".cfg"), config);
+            case LONGER_NAME -> OutputFile.writeString(directory.resolve(name + "_small.cfg"), config);
+            case MANIFEST -> {
+                OutputFile.writeString(directory.resolve(name + ".cfg"), config);
+                OutputFile.writeString(directory.resolve("manifest.json"), """
+                        {"sources": [], "authors": [], "tags": [], "modules": [{"path": "%1$s.tla", "features": [],
+                          "models": [{"path": "%1$s.cfg", "runtime": "00:00:01", "mode": "exhaustive search",
+                                      "result": "success"}]}]}""".formatted(name));
+            }
+            case LAUNCH -> OutputFile.writeString(toolbox.resolve(name + "___Model_1.launch"), launch(name));
+            case GENERATED, EDITED_LAUNCH -> {
+                OutputFile.writeString(toolbox.resolve(name + "___Model_1.launch"), launch(name));
+                OutputFile.writeString(toolbox.resolve("Model_1/" + name + ".tla"), module);
+                OutputFile.writeString(toolbox.resolve("Model_1/MC.tla"),
+                        "---- MODULE MC ----\nEXTENDS " + name + "\n====\n");
+                OutputFile.writeString(toolbox.resolve("Model_1/MC.cfg"),
+                        layout == Layout.GENERATED ? config : config.replace("Fits", "Typed"));
+            }
+            case RENAMED -> {
+                OutputFile.writeString(directory.resolve("Old" + name + ".tla"), module("Old" + name, 4));
+                OutputFile.writeString(directory.resolve("Old" + name + "Batched.cfg"), config);
+            }
+            default -> { }
+        }
+    }
+
+    /** Writes a tree in which the specification Faulty has a layout, among up to four correct ones. */
+    private Path tree(long seed, Layout layout) throws IOException {
+        Random random = new Random(seed);
+        Path root = folder.resolve(layout + "-" + seed);
+        Layout[] layouts = Layout.values();
+        Set<Path> withManifest = new HashSet<>();
+        for (int left = random.nextInt(5); left >= 0; left--) {
+            Path directory = root.resolve(DIRECTORIES.get(random.nextInt(DIRECTORIES.size())));
+            Layout chosen = left == 0 ? layout : layouts[random.nextInt(layouts.length)];
+            if (chosen == Layout.MANIFEST && !withManifest.add(directory)) {
+                directory = directory.resolve("own" + left);
+            }
+            write(directory, left == 0 ? "Faulty" : "Good" + left, chosen, left == 0);
+        }
+        return root;
+    }
+
+    @Test
+    void aFaultySpecificationIsAModelOrIsNamed() throws IOException {
+        for (long seed = SEED; seed < SEED + 12; seed++) {
+            for (Layout layout : Layout.values()) {
+                Path root = tree(seed, layout);
+                List<Model> models = ModelFinder.modelsBelow(root, file -> false, folder.resolve("work"));
+                boolean named = new Inventory(root, file -> false, models).warnings().stream()
+                        .anyMatch(warning -> warning.place().file().contains("Faulty"));
+                boolean checked = false;
+                for (Model model : models) {
+                    checked |= model.config().text().contains("Fits") && ModuleScan.files(model.module(), List.of())
+                            .stream().anyMatch(module -> module.endsWith("Faulty.tla"));
+                }
+                assertThat(checked).as("%s, seed %d: checked if and only if not named", layout, seed).isEqualTo(!named);
+            }
+        }
+    }
+
+    @Test
+    @Tag("sweep")
+    void theViolationFailsTheCommandOrIsNamed() throws IOException {
+        for (Layout layout : Layout.values()) {
+            CommandRun run = CommandRun.of(List.of("check", tree(SEED + layout.ordinal(), layout), "--engine", "synod"));
+            boolean reported = run.status() != 0 && run.out().contains("Faulty");
+            boolean named = run.err().lines().anyMatch(line -> line.startsWith("warning: ") && line.contains("Faulty"));
+            assertThat(reported || named).as("%s, seed %d:%n%s", layout, SEED, run.all()).isTrue();
+        }
+    }
+
+    @Test
+    void aToolboxModelIsCheckedBesideTheModelsOfOtherDirectories() throws IOException {
+        write(folder.resolve("door"), "Door", Layout.SAME_NAME, false);
+        write(folder.resolve("queue"), "Queue", Layout.LAUNCH, false);
+        write(folder.resolve("queue"), "Stack", Layout.EMBEDDED, false);
+        write(folder.resolve("queue"), "Gate", Layout.GENERATED, false);
+        write(folder.resolve("queue"), "Hatch", Layout.GENERATED, false);
+
+        List<Model> models = ModelFinder.modelsBelow(folder, file -> false, folder.resolve("target"));
+
+        assertThat(models).extracting(Model::name).containsExactlyInAnyOrder("door/Door", "Queue/Model_1",
+                "queue/Stack", "Gate/Model_1/MC", "Hatch/Model_1/MC");
+        assertThat(new Inventory(folder, file -> false, models).warnings()).isEmpty();
+        assertThat(ModelFinder.filter(models, List.of("Model_1/MC"))).hasSize(2);
+        assertThat(ModelFinder.filter(models, List.of("Gate/Model_1/MC"))).hasSize(1);
+    }
+
+    @Test
+    void whatTheUserExcludesIsNotNamed() throws IOException {
+        write(folder, "Door", Layout.MANIFEST, false);
+        write(folder, "Queue", Layout.LAUNCH, false);
+        write(folder, "Stack", Layout.EMBEDDED, false);
+        write(folder, "Draft", Layout.ALONE, false);
+        write(folder.resolve("large"), "Large", Layout.LONGER_NAME, false);
+        Predicate<Path> skipped = file -> file.endsWith("Large_small.cfg");
+        assertThat(Inventory.ofCheck(folder, skipped).orElseThrow().warnings()).hasSize(3);
+
+        Path manifest = folder.resolve("manifest.json");
+        Files.writeString(manifest, Files.readString(manifest).replace("\"tags\": [],", """
+                "tags": [], "synod": {"exclude": {"Queue.toolbox/Queue___Model_1.launch": "slow", "Stack.tla": "old",
+                  "Draft.tla": "a draft"}},"""));
+
+        assertThat(Inventory.ofCheck(folder, skipped).orElseThrow().warnings()).isEmpty();
+    }
+
+    @Test
+    void librariesAndProofsNeedNoModel() throws IOException {
+        write(folder, "Door", Layout.LONGER_NAME, false);
+        OutputFile.writeString(folder.resolve("Sets.tla"), "---- MODULE Sets ----\nNext(n) == n\n====\n");
+        OutputFile.writeString(folder.resolve("Door_proof.tla"), "---- MODULE Door_proof ----\nEXTENDS Door\n"
+                + "Inductive == Fits /\\ [][n' = n]_n\nTHEOREM Spec => []Fits\n====\n");
+
+        Inventory inventory = Inventory.ofCheck(folder, file -> false).orElseThrow();
+
+        assertThat(inventory.warnings()).isEmpty();
+        assertThat(Inventory.guessedPairs(inventory.models())).singleElement().asString()
+                .endsWith("Door.tla is taken as the module of Door_small.cfg");
+    }
+
+    @Test
+    @Tag("sweep")
+    void adoptAndAuditNameTheSameFiles() throws IOException {
+        write(folder.resolve("door"), "Door", Layout.MANIFEST, false);
+        write(folder.resolve("door"), "Queue", Layout.LAUNCH, false);
+        write(folder.resolve("stack"), "Stack", Layout.EMBEDDED, false);
+        write(folder.resolve("draft"), "Draft", Layout.ALONE, false);
+
+        for (List<?> command : List.of(List.of("adopt", folder), List.of("audit", "--specs", folder))) {
+            assertThat(CommandRun.of(command).all()).contains("Queue___Model_1.launch", "Stack.tla", "Draft.tla");
+        }
+    }
+}
