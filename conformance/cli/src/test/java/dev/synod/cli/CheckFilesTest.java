@@ -75,7 +75,8 @@ class CheckFilesTest {
                 .hasSize(8).allMatch(line -> line.matches(".*\"action\":\"(Acquire|Release)\",\"args\":\\{\"c\":.*")));
         for (int number = 1; number <= 4; number++) {
             Path file = folder.resolve("out/specs-Lock/behaviour-" + number + ".ndjson");
-            CommandRun.of(List.of("replay", file, "--spec", module, "--cfg", folder.resolve("specs/Lock.cfg"))).ending(0);
+            CommandRun.of(List.of("replay", file, "--spec", module, "--cfg", folder.resolve("specs/Lock.cfg")))
+                    .ending(0);
         }
         simulate(module, 4, 7, "synod").ending(0);
         assertThat(behaviours()).isEqualTo(first);
@@ -134,7 +135,8 @@ class CheckFilesTest {
         Path sarif = folder.resolve("out.sarif");
         CommandRun.of(List.of("check", model(LOCK, "Free"), "--engine", "synod", "--sarif", sarif)).ending(1);
 
-        JsonNode place = new ObjectMapper().readTree(sarif.toFile()).at("/runs/0/results/0/locations/0/physicalLocation");
+        JsonNode place = new ObjectMapper().readTree(sarif.toFile())
+                .at("/runs/0/results/0/locations/0/physicalLocation");
         assertThat(place.at("/artifactLocation/uri").asText()).endsWith("Lock.tla");
         assertThat(place.at("/region/startLine").asInt()).isEqualTo(9);
     }

@@ -61,7 +61,8 @@ class FirstSlipsTest {
 
     @Test
     void aListBesideOwnSpecificationsHasTheBundledAlgorithms() throws Exception {
-        Files.writeString(Files.createDirectory(folder.resolve("specs")).resolve("M.tla"), "---- MODULE M ----\n====\n");
+        Files.writeString(Files.createDirectory(folder.resolve("specs")).resolve("M.tla"),
+                "---- MODULE M ----\n====\n");
         Process list = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName(), "list")
                 .directory(folder.toFile()).redirectErrorStream(true).start();

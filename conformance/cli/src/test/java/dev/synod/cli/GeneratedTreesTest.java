@@ -2,8 +2,10 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.explore.audit.Audit;
 import dev.synod.files.OutputFile;
 import dev.synod.tlc.ModuleScan;
+import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.inventory.Inventory;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
@@ -116,7 +118,8 @@ class GeneratedTreesTest {
     @Tag("sweep")
     void theViolationFailsTheCommandOrIsNamed() throws IOException {
         for (Layout layout : Layout.values()) {
-            CommandRun run = CommandRun.of(List.of("check", tree(SEED + layout.ordinal(), layout), "--engine", "synod"));
+            Path root = tree(SEED + layout.ordinal(), layout);
+            CommandRun run = CommandRun.of(List.of("check", root, "--engine", "synod"));
             boolean reported = run.status() != 0 && run.out().contains("Faulty");
             boolean named = run.err().lines().anyMatch(line -> line.startsWith("warning: ") && line.contains("Faulty"));
             assertThat(reported || named).as("%s, seed %d:%n%s", layout, SEED, run.all()).isTrue();
@@ -180,8 +183,12 @@ class GeneratedTreesTest {
         write(folder.resolve("stack"), "Stack", Layout.EMBEDDED, false);
         write(folder.resolve("draft"), "Draft", Layout.ALONE, false);
 
-        for (List<?> command : List.of(List.of("adopt", folder), List.of("audit", "--specs", folder))) {
-            assertThat(CommandRun.of(command).all()).contains("Queue___Model_1.launch", "Stack.tla", "Draft.tla");
-        }
+        assertThat(CommandRun.of(List.of("adopt", folder)).err())
+                .contains("Queue___Model_1.launch", "Stack.tla", "Draft.tla");
+        Path work = folder.resolve("target");
+        List<Path> unaudited = new Audit(folder, folder, CheckSettings.defaults(work), work).unauditedConfigurations();
+        assertThat(unaudited).containsExactly(folder.resolve("stack/Stack.tla"));
+        assertThat(Inventory.warnings(folder, unaudited::contains).toString())
+                .contains("Queue___Model_1.launch", "Draft.tla");
     }
 }

@@ -59,7 +59,8 @@ abstract class AbstractSelectionMojo extends AbstractToolMojo {
             found.add(ModelFinder.model(sources(), inputs().locate("config", config.toPath())));
         } else if (found.isEmpty() || specsAreSet()) {
             // A manifest's expectations apply beside those of the POM.
-            found.addAll(discovered(found, true).stream().filter(other -> other.manifest().isPresent() || !isListed(other, found)).toList());
+            found.addAll(discovered(found, true).stream()
+                    .filter(other -> other.manifest().isPresent() || !isListed(other, found)).toList());
         } else {
             found.addAll(besideListed(found));
         }

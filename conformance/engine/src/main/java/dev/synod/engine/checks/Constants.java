@@ -117,7 +117,8 @@ public final class Constants {
     /** Shows the form that beginners do not guess, on the constant that most likely stands for "no value". */
     private static String example(List<Symbol.Declared> constants) {
         List<String> names = constants.stream().map(Symbol::name).toList();
-        String name = names.stream().filter(each -> each.matches("(?i:none|null|nil|nothing)|No[A-Z]\\w*")).findFirst().orElse(names.get(0));
+        String name = names.stream().filter(each -> each.matches("(?i:none|null|nil|nothing)|No[A-Z]\\w*"))
+                .findFirst().orElse(names.get(0));
         return ": CONSTANT " + name + " = " + name + " makes it a model value, which differs from all other values;"
                 + " a number, a string or a set can stand on the right too";
     }
