@@ -109,7 +109,7 @@ class CheckFilesTest {
         model(LOCK, "Free");
         manifest("""
                 "result": "safety failure", "synod": {"violates": "Free", "deep": false, "invariants": ["Free"]}""");
-        Path out = folder.resolve("out");
+        Path out = Path.of("").toAbsolutePath().relativize(folder.resolve("out"));
         for (int time = 0; time < 2; time++) {
             CommandRun.of(List.of("check", folder.resolve("specs"), "--export", out)).ending(0);
         }

@@ -296,6 +296,7 @@ public final class ManifestWriter {
     }
 
     private static String relative(Path from, Path to) {
-        return from.relativize(to).toString().replace(File.separatorChar, '/');
+        return from.toAbsolutePath().normalize().relativize(to.toAbsolutePath().normalize()).toString()
+                .replace(File.separatorChar, '/');
     }
 }
