@@ -21,7 +21,7 @@ public final class Tokens {
             + "|(?<=[\\]>⟩])_|[WS]F_|\\w+|/\\\\|\\\\/|\\\\[a-zA-Z]+|\\([-+./]\\)|<=>|\\|->|->|<-|:>|<:|::?=|[<>/|]=|=[<>|]|\\|-|-\\||~>"
             + "|\\^[+*#]|-\\.|([-+*/^|&%$#@?!.:])\\1{0,2}|\\S");
     private static final Map<String, String> OPENERS = Map.of(")", "(", "]", "[", "}", "{", ">>", "<<", "IN", "LET");
-    public static final String[] POSTFIX = {"^+", "^*", "^#"};
+    static final String[] POSTFIX = {"^+", "^*", "^#"};
     public static final Set<String> KEYWORDS = Set.of("""
             ACTION ASSUME ASSUMPTION AXIOM BOOLEAN BY CASE CHOOSE CONSTANT CONSTANTS COROLLARY DEF DEFINE DEFS DOMAIN ELSE ENABLED EXCEPT
             EXTENDS FALSE HAVE HIDE IF IN INSTANCE LAMBDA LEMMA LET LOCAL MODULE NEW OBVIOUS OMITTED ONLY OTHER PICK PROOF PROPOSITION
