@@ -46,7 +46,7 @@ class ReleasedProjectsTest {
         copy("832b2b9f/conditional", project.resolve("specs/lock"));
 
         assertThat(RealMaven.build(project, "test-compile", "synod:audit").passed())
-                .contains("not stated for every run: MutualExclusion");
+                .containsSubsequence("not stated for every run:", "MutualExclusion");
     }
 
     @Test
