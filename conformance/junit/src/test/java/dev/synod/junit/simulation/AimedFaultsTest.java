@@ -56,7 +56,7 @@ class AimedFaultsTest {
         }
     }
 
-    /** Serves requests, but not within a second of a peer's start. */
+    /** Serves requests, but not within a second of a peer's start. A message is its time, negated for a request. */
     private static final class Touchy implements SimulatedNode<Long> {
         private final Host<Long> host;
         private final List<Long> latencies;
@@ -75,12 +75,15 @@ class AimedFaultsTest {
 
         @Override
         public void receive(String from, Long sent) {
-            latencies.add(host.clock().millis() - sent);
-            blockedUntil = host.clock().millis() + 1_000;
+            latencies.add(host.clock().millis() - Math.abs(sent));
+            if (sent > 0) {
+                blockedUntil = host.clock().millis() + 1_000;
+            }
         }
 
         @Override
         public void request(int number) {
+            NODES.forEach(node -> host.send(node, -host.clock().millis()));
             if (host.clock().millis() >= blockedUntil) {
                 host.executed(number);
             }
