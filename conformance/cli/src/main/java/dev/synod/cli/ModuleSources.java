@@ -7,6 +7,7 @@ import dev.synod.spec.Formula.RecordValue;
 import dev.synod.spec.Formula.Text;
 import dev.synod.spec.Module;
 import dev.synod.spec.Unit;
+import dev.synod.trace.SentMessage;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
@@ -27,9 +28,10 @@ import javax.lang.model.SourceVersion;
 
 /** Writes Java sources for a user's own module: its actions as methods, its messages as records, a behaviour as a test. */
 final class ModuleSources {
-    private static final Set<String> TAKEN = Set.of("Tracer", "Value", "Set", "List", "Map", "Object", "String", "Record", "Override");
+    private static final Set<String> TAKEN = Set.of("Tracer", "Value", "Set", "List", "Map", "Object", "String", "Record", "Override",
+            "Consumer", "BiConsumer");
     private static final Set<String> OF_EVERY_OBJECT = Set.of("notify", "notifyAll", "wait", "getClass", "hashCode", "toString", "finalize",
-            "clone", "equals");
+            "clone", "equals", "sending");
     private static final Pattern SEPARATOR = Pattern.compile("[^A-Za-z0-9]+");
     private static final Pattern ACRONYM = Pattern.compile("^[A-Z]+(?=[A-Z][a-z])|^[A-Z]+$|^[A-Z]");
 
@@ -111,8 +113,9 @@ final class ModuleSources {
         values.put("messages", messages.stream().map(Message::java).collect(Collectors.joining()));
         values.put("actions", tour.actions().entrySet().stream().map(action -> method(action.getKey(), action.getValue()))
                 .collect(Collectors.joining()));
-        values.put("unlogged", tour.unlogged().isEmpty() ? "" : "\n * <p>Not logged: " + String.join(", ", tour.unlogged())
-                + ". No node sees all of a network, and the replay knows it from the steps.\n *");
+        values.put("unlogged", unlogged());
+        values.put("transport.import", networks().isEmpty() ? "" : "import java.util.function." + transport() + ";\n");
+        values.put("sending", networks().isEmpty() ? "" : sending());
         values.put("events", behaviours());
         values.put("unseen", tour.missed().stream().map(ModuleSources::quoted).collect(Collectors.joining(", ")));
         String events = values.get("events");
@@ -122,16 +125,54 @@ final class ModuleSources {
         return values;
     }
 
+    private List<String> networks() {
+        return tour.header().networks().stream().flatMap(network -> network.expression().stream()).toList();
+    }
+
+    /** Returns whether the specification's channels name the addressees of messages. */
+    private boolean isAddressed() {
+        return tour.behaviours().stream().flatMap(List::stream).flatMap(event -> event.sent().stream()).anyMatch(sent -> !sent.to().isEmpty());
+    }
+
+    private String transport() {
+        return isAddressed() ? "BiConsumer" : "Consumer";
+    }
+
+    private String unlogged() {
+        List<String> others = tour.unlogged().stream().filter(variable -> !networks().contains(variable)).toList();
+        return (networks().isEmpty() ? "" : "\n * <p>Send each message through {@link #sending}, after its step. The replay compares the messages"
+                + "\n * with those that the action adds to " + String.join(", ", networks()) + ".\n *")
+                + (others.isEmpty() ? "" : "\n * <p>Not logged, and so not checked: " + String.join(", ", others) + ".\n *");
+    }
+
+    private String sending() {
+        String parameters = isAddressed() ? "<N, M>" : "<M>";
+        return """
+
+                    /** Wraps the program's transport, so that each message is logged for the last step and then sent. */
+                    public %1$s %2$s%1$s sending(%2$s%1$s transport) {
+                        return tracer.%3$s(transport);
+                    }
+                """.formatted(parameters, transport(), isAddressed() ? "sendingTo" : "sending");
+    }
+
     private String behaviours() {
         String constants = tour.header().constants().values().stream().map(this::java).collect(Collectors.joining(", "));
         String begin = " = new " + type + "(recorder.tracer(" + type + ".of(" + constants + ")"
                 + tour.header().initial().entrySet().stream().map(variable -> "\n                .initially(" + quoted(variable.getKey()) + ", "
                         + java(variable.getValue()) + ")").collect(Collectors.joining()) + "));\n";
+        String first = "        " + type + " trace" + begin;
+        String next = "\n        trace" + begin;
+        if (!networks().isEmpty()) {
+            String wrap = "network = trace.sending(" + (isAddressed() ? "(to, message)" : "message") + " -> { });\n";
+            first += "        " + transport() + (isAddressed() ? "<Object, Object> " : "<Object> ") + wrap;
+            next += "        " + wrap;
+        }
         return tour.behaviours().stream().map(events -> events.stream().map(this::event).collect(Collectors.joining()))
-                .collect(Collectors.joining("\n        trace" + begin, "        " + type + " trace" + begin, ""));
+                .collect(Collectors.joining(next, first, ""));
     }
 
-    private static String description(TraceHeader header) {
+    private String description(TraceHeader header) {
         StringBuilder calls = new StringBuilder();
         header.constants().keySet().forEach(constant -> calls.append("\n                .constant(").append(quoted(constant)).append(", ")
                 .append(variable(constant)).append(')'));
@@ -140,6 +181,7 @@ final class ModuleSources {
         }
         names(calls, "observe", header.observed());
         names(calls, "share", header.shared());
+        networks().forEach(variable -> names(calls, "network", List.of(variable)));
         return calls.toString();
     }
 
@@ -186,7 +228,12 @@ final class ModuleSources {
         }
         return "        trace." + method(event.action()) + "(" + String.join(", ", given) + ")"
                 + event.state().entrySet().stream().map(change -> ".set(" + quoted(change.getKey()) + ", " + java(change.getValue()) + ")")
-                        .collect(Collectors.joining()) + ".log();\n";
+                        .collect(Collectors.joining()) + ".log();\n" + event.sent().stream().map(this::send).collect(Collectors.joining());
+    }
+
+    private String send(SentMessage sent) {
+        String to = !isAddressed() ? "" : (sent.to().isEmpty() ? "null" : java(sent.to().get(0))) + ", ";
+        return "        network.accept(" + to + java(sent.message()) + ");\n";
     }
 
     /** Returns a value as a Java expression. The null constant is null only outside of collections, which do not allow it. */

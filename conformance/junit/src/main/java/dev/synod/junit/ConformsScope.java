@@ -200,7 +200,7 @@ final class ConformsScope {
                 }
                 counting.stream().skip(1).forEach(scope -> scope.taken().credit(result));
                 if (judgement.story() != null) {
-                    diagnostics.add(judgement.story());
+                    diagnostics.add(LoggedAt.addedTo(judgement.story(), result, logs, recorder));
                     continue;
                 }
                 // Not as report entries, which Surefire keeps to itself.

@@ -7,6 +7,7 @@ import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceWriter;
 import dev.synod.trace.Tracer;
 import dev.synod.trace.TracerWatch;
+import dev.synod.trace.binding.CallSites;
 import dev.synod.trace.binding.TestTrace;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -18,9 +19,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -49,6 +52,9 @@ public final class TraceRecorder {
     private final Map<Closeable, Path> fileOfBound = new ConcurrentHashMap<>();
     /** The traces that end early because another has taken over their tracer. */
     private final Set<Path> handedOver = ConcurrentHashMap.newKeySet();
+    /** Where the program has logged the events: of the adopted tracers, and of the files. */
+    private final Map<TracerWatch, CallSites> sites = new HashMap<>();
+    private final Map<Path, CallSites> sitesOfFiles = new ConcurrentHashMap<>();
     private final Incidents incidents;
     /** Counts the executions under a scheduler, whose threads may still log after one was broken off. */
     private final AtomicInteger execution = new AtomicInteger();
@@ -136,6 +142,13 @@ public final class TraceRecorder {
         } else if (!hasFileOf(tracer)) {
             adopted.put(tracer, new ByteArrayOutputStream());
         }
+        CallSites located = new CallSites();
+        tracer.locateSteps(located);
+        if (hasFileOf(tracer)) {
+            sitesOfFiles.put(tracer.file().toAbsolutePath().normalize(), located);
+        } else {
+            sites.put(tracer, located);
+        }
         int own = execution.get();
         tracer.claim(late -> {
             if (own == execution.get()) {
@@ -144,6 +157,11 @@ public final class TraceRecorder {
                         + "onDemand().", late);
             }
         }, adopted.get(tracer));
+    }
+
+    /** Returns the frames of the program that logged an event of a trace; empty if no tracer of this test has written it. */
+    Optional<List<StackTraceElement>> siteOf(Path trace, long event) {
+        return Optional.ofNullable(sitesOfFiles.get(trace.toAbsolutePath().normalize())).flatMap(located -> located.of(event));
     }
 
     /** Returns the open trace of a tracer on demand, or null. It takes no lock, since steps go on while the traces are closed. */
@@ -218,6 +236,8 @@ public final class TraceRecorder {
         writers.forEach(TraceWriter::close);
         tracers.clear();
         adopted.clear();
+        sites.clear();
+        sitesOfFiles.clear();
         writers.clear();
         files.clear();
         boundFiles.clear();
@@ -252,10 +272,12 @@ public final class TraceRecorder {
         writers.forEach(TraceWriter::close);
         List<Path> given = files();
         try {
-            for (ByteArrayOutputStream copy : adopted.values()) {
-                if (!contains(given, copy.toByteArray())) {
-                    try (OutputStream out = OutputFile.log(file())) {
-                        copy.writeTo(out);
+            for (Map.Entry<TracerWatch, ByteArrayOutputStream> copy : adopted.entrySet()) {
+                if (!contains(given, copy.getValue().toByteArray())) {
+                    Path file = file();
+                    sitesOfFiles.put(file.toAbsolutePath().normalize(), sites.get(copy.getKey()));
+                    try (OutputStream out = OutputFile.log(file)) {
+                        copy.getValue().writeTo(out);
                     }
                 }
             }

@@ -3,6 +3,7 @@ package dev.synod.replay;
 import dev.synod.evaluate.Evaluator;
 import dev.synod.evaluate.Undetermined;
 import dev.synod.replay.SpecStepper.Taken;
+import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.source.Library;
 import dev.synod.replay.source.PrintedValues;
 import dev.synod.replay.source.PropertyChoice;
@@ -45,7 +46,7 @@ import java.util.stream.Stream;
  * module looks like.
  *
  * <p>The header logs what nodes know of themselves and what they share. A variable that holds messages is not logged: no node sees
- * all of a network, and the replay knows it from the steps.
+ * all of a network. The header names it as a network, and the events have what they send.
  *
  * @param module        the module's file
  * @param configuration the TLC configuration that gave the constants their values; null if there are none
@@ -95,10 +96,10 @@ public record ModuleTour(Path module, Path configuration, Specification spec, Tr
         for (SpecBounds bounds : finite.isEmpty() ? List.of(SpecBounds.NONE)
                 : List.of(SpecBounds.NONE, new SpecBounds(finite, List.of()))) {
             try {
-                SpecChecker checker = new SpecEngine(new SpecSource(module, new Library(module, List.of(), Set.of()), header,
+                SpecEngine checker = new SpecEngine(new SpecSource(module, new Library(module, List.of(), Set.of()), header,
                         bounds,
                         constants.behaviour), ReplayLimits.DEFAULT, PropertyChoice.NONE, false);
-                return new Search(checker.stepper(header))
+                return new Search(checker.stepper(header), checker.specification())
                         .tour(new ModuleTour(module, chosen, spec, header, checker.outline().actions(), Set.of(), List.of(),
                                 constants.lines(), List.of()));
             } catch (SpecException e) {
@@ -269,8 +270,10 @@ public record ModuleTour(Path module, Path configuration, Specification spec, Tr
     /** Looks for the nearest step of an action that was not taken yet, again and again. */
     private static final class Search {
         private final SpecStepper stepper;
+        private final LoadedSpecification specification;
 
-        Search(SpecStepper stepper) {
+        Search(SpecStepper stepper, LoadedSpecification specification) {
+            this.specification = specification;
             this.stepper = stepper;
         }
 
@@ -351,6 +354,7 @@ public record ModuleTour(Path module, Path configuration, Specification spec, Tr
                     && changes.stream().anyMatch(change -> holdsRecords(change.after().get(variable)))).toList();
             List<String> shared = stepper.variables().stream()
                     .filter(variable -> !unlogged.contains(variable) && !observed.contains(variable)).toList();
+            ExampleSends sends = new ExampleSends(specification, unlogged, values(stepper.initial().get(0)));
             List<List<TraceEvent>> events = new ArrayList<>();
             for (Change change : changes) {
                 if (change.number() == 1) {
@@ -360,13 +364,13 @@ public record ModuleTour(Path module, Path configuration, Specification spec, Tr
                 state.keySet().removeAll(unlogged);
                 state.replaceAll((variable, value) -> observed.contains(variable) ? at(value, change.node()) : value);
                 events.get(events.size() - 1).add(new TraceEvent(change.number(), change.node(), null, change.step().action(),
-                        change.step().arguments(), state));
+                        change.step().arguments(), state).withSent(sends.of(change.node(), change.before(), change.after())));
             }
             Map<String, Value> initial = values(stepper.initial().get(0));
             initial.keySet().removeAll(unlogged);
             return new ModuleTour(begun.module(), begun.configuration(), begun.spec(),
-                    begun.header().withObserved(observed).withShared(shared).withInitial(initial), begun.actions(), nodes, unlogged,
-                            begun.behaviour(), events);
+                    begun.header().withObserved(observed).withShared(shared).withInitial(initial).withNetworks(sends.networks()),
+                    begun.actions(), nodes, unlogged, begun.behaviour(), events);
         }
 
         /** The changes of a step: the values of all variables before it, and the new values of those that it changed. */

@@ -72,6 +72,14 @@ public interface AlgorithmProvider<S extends Record, M> {
         return List.of();
     }
 
+    /**
+     * Returns a TLA+ expression for the node, or the set of nodes, to which the spec sends a message {@code m}. It is for a spec
+     * that keeps all messages in one set: without it, a trace's addressees are not checked there.
+     */
+    default Optional<String> addressees() {
+        return Optional.empty();
+    }
+
     /** Returns the variable of the spec that is the set of those who have committed a treason; empty if it has none. */
     default Optional<String> traitorsVariable() {
         return Optional.empty();

@@ -201,6 +201,11 @@ public final class Variant<S extends Record, M> implements AlgorithmProvider<S, 
     }
 
     @Override
+    public Optional<String> addressees() {
+        return original.addressees();
+    }
+
+    @Override
     public Optional<String> traitorsVariable() {
         return original.traitorsVariable();
     }

@@ -1,5 +1,6 @@
 package dev.synod.trace;
 
+import dev.synod.trace.binding.CallSites;
 import dev.synod.trace.binding.TestTrace;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,11 @@ final class TraceLog implements TestTrace {
     private static final long MOST_BYTES = 32L << 20;
     private static final int CLOCK_ENTRY_BYTES = 64;
     private static final long LINGER_NANOS = 5_000_000;
+    /** How long an event waits for further messages of its thread, if memory is at stake. */
+    private static final long HOLD_NANOS = 1_000_000_000;
+    /** The number of waiting events from which memory is at stake outside production. */
+    private static final int MANY_HELD = 10_000;
+    private static final int POLL_MILLIS = 5;
     /** How many milliseconds to wait at the end for steps that other threads have begun. */
     private static final int GRACE = 1_000;
 
@@ -82,6 +89,11 @@ final class TraceLog implements TestTrace {
         /** The rows of a discarded step; null for other steps. */
         private @Nullable StepRows discardedRows;
         private boolean outlivesTest;
+        /** Null if the tracer has no wrapped transport. */
+        private @Nullable Outbox outbox;
+        /** When the event got its place, by {@link System#nanoTime}; only if it has an outbox. */
+        private long placed;
+        private List<StackTraceElement> site = List.of();
         /** Counted only in production. */
         private long bytes;
 
@@ -224,6 +236,26 @@ final class TraceLog implements TestTrace {
         return !closed;
     }
 
+    synchronized boolean isOpen() {
+        return !closed;
+    }
+
+    /** Converts a message and its addressees. It fails here, not on the tracer's thread, if they cannot be written. */
+    SentMessage message(Collection<?> to, @Nullable Object message) {
+        SentMessage sent = new SentMessage(to.stream().map(this::addressee).toList(), ids.convert(message));
+        ValueJson.text(SentMessage.toValue(List.of(sent)));
+        return sent;
+    }
+
+    private Value addressee(Object node) {
+        try {
+            return ids.convert(node);
+        } catch (IllegalArgumentException e) {
+            // A node needs only a name, as in at().
+            return Value.of(settings.conversion.name(node));
+        }
+    }
+
     /** Notes that a step has its outcome. */
     synchronized void end(String action) {
         open.merge(action, closed ? 0 : -1, Integer::sum);
@@ -261,11 +293,26 @@ final class TraceLog implements TestTrace {
      *
      * @param node      null for an event without a node and a clock
      * @param readSince what {@link #beginRead} has returned; 0 for other steps
+     * @param outbox    has the messages of wrapped transports; null if there are none
      */
-    synchronized Slot append(@Nullable String node, Content content, List<Stamp> before, boolean reserved, long readSince) {
+    Slot append(@Nullable String node, Content content, List<Stamp> before, boolean reserved, long readSince, @Nullable Outbox outbox) {
+        CallSites sites = watch.sites();
+        List<StackTraceElement> site = sites == null ? List.of() : sites.here();
+        synchronized (this) {
+            Slot slot = append(node, content, before, reserved, readSince);
+            boolean isQueued = !stopped;
+            slot.site = site;
+            slot.outbox = outbox;
+            slot.placed = outbox == null ? 0 : System.nanoTime();
+            await(() -> settings.durable && isQueued && written < slot.n);
+            return slot;
+        }
+    }
+
+    private Slot append(@Nullable String node, Content content, List<Stamp> before, boolean reserved, long readSince) {
         int unwritten = waiting.size() + ordered.size();
         if (whenStopped == null) {
-            await(() -> waiting.size() >= MOST_KEPT && canWrite());
+            await(() -> waiting.size() >= MOST_KEPT && (closed || !waiting.element().reserved));
         } else if (unwritten >= MOST_KEPT || waitingBytes >= MOST_BYTES) {
             stop(content.action + " was dropped, because " + unwritten + " events of " + (waitingBytes >> 20)
                     + " MiB were waiting for the disk or for a reserved step");
@@ -285,7 +332,6 @@ final class TraceLog implements TestTrace {
             if (waiting.size() == 1) {
                 notifyAll();
             }
-            await(() -> settings.durable && written < slot.n);
         }
         return slot;
     }
@@ -366,7 +412,19 @@ final class TraceLog implements TestTrace {
     }
 
     private boolean canWrite() {
-        return !waiting.isEmpty() && (closed || !waiting.element().reserved);
+        return !waiting.isEmpty() && (closed || !waiting.element().reserved && !awaitsMessages(waiting.element()));
+    }
+
+    /**
+     * Returns whether the thread of an event may still send for it. An idle thread would hold up all later events, so the wait ends when
+     * memory is at stake. That is sound: a message that comes later is refused, and leaves the trace incomplete.
+     */
+    private boolean awaitsMessages(Slot slot) {
+        if (slot.outbox == null || slot.outbox.isClosed() || settings.durable || !slot.thread.isAlive()) {
+            return false;
+        }
+        boolean memoryAtStake = whenStopped != null || waiting.size() >= MANY_HELD;
+        return !memoryAtStake || System.nanoTime() - slot.placed < HOLD_NANOS;
     }
 
     /** Waits while that holds, unless writing has failed, which {@link #close} reports. */
@@ -374,7 +432,8 @@ final class TraceLog implements TestTrace {
         boolean interrupted = false;
         while (failure == null && condition.getAsBoolean()) {
             try {
-                wait();
+                // Nobody reports that an outbox was closed.
+                wait(waiting.isEmpty() || waiting.element().outbox == null ? 0 : POLL_MILLIS);
             } catch (InterruptedException e) {
                 interrupted = true;
             }
@@ -386,13 +445,18 @@ final class TraceLog implements TestTrace {
 
     /** Writes the waiting events, on the tracer's thread. */
     private void write() {
+        CallSites sites = watch.sites();
         try {
             for (List<Slot> batch = next(); !batch.isEmpty(); batch = next()) {
                 for (Slot slot : batch) {
                     Content event = slot.reserved ? slot.content.uncertain() : slot.content;
+                    EventDetails details = slot.outbox == null ? event.details : slot.outbox.closeInto(event.details);
                     String node = Objects.requireNonNullElse(slot.node, TraceEvent.NOBODY);
                     String clock = slot.node == null ? null : slot.stamp.json();
-                    writer.writeJson(writer.events() + 1, node, clock, event.action, event.args, event.state, event.details, slot.ids);
+                    writer.writeJson(writer.events() + 1, node, clock, event.action, event.args, event.state, details, slot.ids);
+                    if (sites != null) {
+                        sites.add(slot.site);
+                    }
                 }
                 writer.flush();
                 if (settings.synced) {

@@ -115,6 +115,11 @@ public final class TraceWriter implements Closeable {
         writeJson(n, node, clock, action, args, state, EventDetails.NONE, Map.of());
     }
 
+    /** Appends such an event with the messages that it sends. */
+    public void writeJson(long n, String node, String clock, String action, String args, String state, List<SentMessage> sent) {
+        writeJson(n, node, clock, action, args, state, EventDetails.NONE.withSent(sent), Map.of());
+    }
+
     void writeJson(long n, String node, String clock, String action, String args, String state, EventDetails details,
             Map<String, Value> ids) {
         if (n != events + 1) {
@@ -240,6 +245,7 @@ public final class TraceWriter implements Closeable {
         if (!header.shared().isEmpty()) {
             names("shared", header.shared());
         }
+        TraceNetwork.write(json, header.networks());
         if (!header.hidden().isEmpty()) {
             names("hidden", header.hidden());
         }

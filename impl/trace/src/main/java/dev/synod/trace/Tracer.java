@@ -6,12 +6,14 @@ import java.io.UncheckedIOException;
 import java.lang.invoke.MethodType;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -60,6 +62,7 @@ public final class Tracer implements Closeable {
     /** The one trace; null for a tracer on demand. */
     private final TraceLog only;
     private final OnDemand onDemand;
+    private final Transports transports;
     /** The calls for which a replaced value has been reported. */
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
     /** Every step while the tracer is off. It has no state. */
@@ -70,6 +73,7 @@ public final class Tracer implements Closeable {
         this.only = only;
         rowVariables = description.rowVariables();
         onDemand = only == null ? new OnDemand(description.settings()) : null;
+        transports = new Transports(only, onDemand);
     }
 
     /**
@@ -79,7 +83,7 @@ public final class Tracer implements Closeable {
      *             {@code commit/TwoPhase}
      */
     public static Description of(String spec) {
-        return new Description(TraceHeader.of(spec), Durability.SOON, ValueConversion.DEFAULT, List.of(), Map.of(), Map.of());
+        return new Description(TraceHeader.of(spec), Durability.SOON, ValueConversion.DEFAULT, List.of(), Map.of(), Map.of(), Map.of());
     }
 
     /** What a trace is about, and how it is written; each method returns another description. */
@@ -91,9 +95,10 @@ public final class Tracer implements Closeable {
         /** The objects behind the header's values, to which a converter or a spelling that is given later applies too. */
         private final Map<String, Object> constants;
         private final Map<String, Object> initial;
+        private final Map<String, SparseMap> sparse;
 
         private Description(TraceHeader header, Durability durability, ValueConversion conversion, List<LoggedConstant> logged,
-                Map<String, Object> constants, Map<String, Object> initial) {
+                Map<String, Object> constants, Map<String, Object> initial, Map<String, SparseMap> sparse) {
             for (LoggedConstant constant : logged) {
                 if (!(header.constants().getOrDefault(constant.name(), Value.set(List.of())) instanceof Value.SetOf)) {
                     throw new IllegalArgumentException(constant.name() + " is the set of logged ids, so it can only be given a set.");
@@ -105,19 +110,20 @@ public final class Tracer implements Closeable {
             this.logged = logged;
             this.constants = constants;
             this.initial = initial;
+            this.sparse = sparse;
         }
 
         private Description with(TraceHeader other) {
-            return new Description(other, durability, conversion, logged, constants, initial);
+            return new Description(other, durability, conversion, logged, constants, initial, sparse);
         }
 
         private Description with(ValueConversion other) {
             return new Description(header.withConstants(converted(constants, other)).withInitial(converted(initial, other)), durability,
-                    other, logged, constants, initial);
+                    other, logged, constants, initial, sparse);
         }
 
         private Description with(LoggedConstant constant) {
-            return new Description(header, durability, conversion, joined(logged, List.of(constant)), constants, initial);
+            return new Description(header, durability, conversion, joined(logged, List.of(constant)), constants, initial, sparse);
         }
 
         private static Map<String, Value> converted(Map<String, Object> objects, ValueConversion rules) {
@@ -141,7 +147,7 @@ public final class Tracer implements Closeable {
         /** Gives a constant of the specification its value. */
         public Description constant(String name, Object value) {
             return new Description(header.withConstants(plus(header.constants(), name, conversion.of(value))), durability, conversion,
-                    logged, plus(constants, name, value), initial);
+                    logged, plus(constants, name, value), initial, sparse);
         }
 
         /**
@@ -221,6 +227,57 @@ public final class Tracer implements Closeable {
             return with(conversion.withConverter(type, ofObject));
         }
 
+        /**
+         * Logs each record that implements an interface with the field {@code type}, whose value is the simple name of its class:
+         * {@code new Vote("p1")} becomes {@code [type |-> "Vote", from |-> "p1"]}. A {@link #converter} for a single record's class
+         * takes precedence.
+         */
+        public Description typed(Class<?> messages) {
+            return typed(messages, "type");
+        }
+
+        /** Does the same as {@link #typed(Class)} with another name for the field, such as {@code mtype}. */
+        public Description typed(Class<?> messages, String field) {
+            return with(conversion.withTypeField(messages, Objects.requireNonNull(field, "field")));
+        }
+
+        /**
+         * Says that variables are maps which have no entry where the specification's function has a default value. The missing entries
+         * are added to what {@link Step#set} and {@link #initially} get.
+         *
+         * @param keys   the domain of the function; for an observed variable, that of one node's function
+         * @param absent the default, such as 0, or null for the {@linkplain #nullIs null constant}
+         */
+        public Description sparse(Collection<?> keys, Object absent, String variable, String... more) {
+            Map<String, SparseMap> all = new LinkedHashMap<>(sparse);
+            joined(List.of(variable), List.of(more)).forEach(name -> all.put(name, new SparseMap(List.copyOf(keys), absent)));
+            return new Description(header, durability, conversion, logged, constants, initial, all);
+        }
+
+        /**
+         * Names the variable in which the specification keeps its messages: a set, a bag or a sequence, or a function of those. Each
+         * step must then log what it sends, through {@link Tracer#sending a wrapped transport} or with {@link Step#sends}, and the
+         * replay compares that with what its action adds to the variable. Call it once for each such variable.
+         */
+        public Description network(String variable) {
+            return network(TraceNetwork.of(variable));
+        }
+
+        /**
+         * Names a network whose messages say whom they are for, so that logged addressees are checked too.
+         *
+         * @param addressee a TLA+ expression for the addressee of a message {@code m}, or the set of them, such as {@code m.dest}
+         */
+        public Description network(String variable, String addressee) {
+            return network(TraceNetwork.of(variable).withAddressee(addressee));
+        }
+
+        /** Names a network that needs further settings. It replaces an earlier one of the same variable. */
+        public Description network(TraceNetwork network) {
+            List<TraceNetwork> others = header.networks().stream().filter(other -> !other.expression().equals(network.expression())).toList();
+            return with(header.withNetworks(joined(others, List.of(network))));
+        }
+
         /** Sets how enum constants are written; by default {@link EnumSpelling#LOWER_CAMEL}. */
         public Description enums(EnumSpelling spelling) {
             return with(conversion.withEnums(spelling));
@@ -252,7 +309,7 @@ public final class Tracer implements Closeable {
         /** Sets the whole value that a variable has before the first step; by default it is any that the specification allows. */
         public Description initially(String variable, Object value) {
             return new Description(header.withInitial(plus(header.initial(), variable, conversion.of(value))), durability, conversion,
-                    logged, constants, plus(initial, variable, value));
+                    logged, constants, plus(initial, variable, value), sparse);
         }
 
         /** Says that the trace starts in the middle of a run, in the state that {@link #initially} gives for every variable. */
@@ -277,7 +334,7 @@ public final class Tracer implements Closeable {
 
         /** Sets what an event has survived when {@link Step#log} returns; by default {@link Durability#SOON}. */
         public Description durable(Durability wanted) {
-            return new Description(header, wanted, conversion, logged, constants, initial);
+            return new Description(header, wanted, conversion, logged, constants, initial, sparse);
         }
 
         /**
@@ -319,8 +376,17 @@ public final class Tracer implements Closeable {
         }
 
         private TraceLog.Settings settings() {
-            return new TraceLog.Settings(header, durability != Durability.SOON, durability == Durability.DISK, conversion, logged, initial,
-                    rowVariables());
+            Map<String, Value> first = new LinkedHashMap<>(header.initial());
+            sparse.forEach((variable, map) -> {
+                boolean isObserved = header.observed().contains(variable);
+                if (!isObserved && (!header.shared().contains(variable) || rowVariables().contains(variable))) {
+                    throw new IllegalArgumentException("sparse() names " + variable + ", which neither observe() nor share() names.");
+                }
+                first.computeIfPresent(variable,
+                        (name, value) -> isObserved ? map.completedAtNodes(value, conversion) : map.completed(value, conversion));
+            });
+            return new TraceLog.Settings(header.withInitial(first), durability != Durability.SOON, durability == Durability.DISK,
+                    conversion, logged, initial, rowVariables());
         }
     }
 
@@ -353,6 +419,34 @@ public final class Tracer implements Closeable {
         return step(STUTTER);
     }
 
+    /**
+     * Wraps a transport, so that each message is logged and then sent: {@code Consumer<Message> net = tracer.sending(wire::add)}.
+     *
+     * <p>A message belongs to the step that its thread began or logged last, so send after {@link #step}. An event is written when its
+     * thread begins another step or ends, or when the tracer is closed. A {@linkplain Description#durable durable} tracer writes it at
+     * once, and takes only the messages before {@link Step#log}.
+     *
+     * <p>The result throws an {@link IllegalStateException} for a message without a step, unless the tracer is on demand.
+     */
+    public <M> Consumer<M> sending(Consumer<M> transport) {
+        transports.wrapped();
+        return message -> transports.send(List.of(), message, () -> transport.accept(message));
+    }
+
+    /** Wraps a transport that takes an addressee and a message, and logs both; otherwise like {@link #sending}. */
+    public <N, M> BiConsumer<N, M> sendingTo(BiConsumer<N, M> transport) {
+        transports.wrapped();
+        return (to, message) -> transports.send(to == null ? List.of() : List.of(to), message, () -> transport.accept(to, message));
+    }
+
+    /**
+     * Says that the node has crashed while the calling thread was sending for its last step. That step may then lack some of its action's
+     * messages. It is for a test that injects such crashes into a {@linkplain #sending wrapped transport}.
+     */
+    public void sendingInterrupted() {
+        transports.interrupt();
+    }
+
     /** A step of one node. Not safe for use by several threads at once. */
     public final class Step {
         /** Null if the tracer is off. Each method tests that first, before it allocates a lambda. */
@@ -377,11 +471,14 @@ public final class Tracer implements Closeable {
         private Map<String, Map<String, Value>> written = Map.of();
         private EventDetails details;
         private Consumer<Map<String, Value>> listener;
+        /** Null if the tracer has no wrapped transport. */
+        private Outbox outbox;
 
         private Step(TraceLog trace, String action) {
             this.trace = trace;
             this.action = action;
             details = action.equals(STUTTER) ? new EventDetails(List.of(), Map.of(), false, true, null) : EventDetails.NONE;
+            outbox = trace == null ? null : transports.begin(trace, action);
         }
 
         /** Does some work. A tracer on demand does not let it throw, and stops its trace instead. */
@@ -417,6 +514,8 @@ public final class Tracer implements Closeable {
             changedNode = null;
             rows = new StepRows();
             readSince = 0;
+            details = details.withSent(List.of());
+            outbox = transports.begin(trace, action);
             written = Map.of("arg", Map.copyOf(args), "set", Map.copyOf(state), "let", details.bindings());
         }
 
@@ -563,8 +662,31 @@ public final class Tracer implements Closeable {
             return trace == null ? this : change(() -> {
                 refuseIf(rowVariables.contains(variable), "it sets a variable that rows() names. Log it with row()");
                 requireOneNode(variable);
-                put("set", state, variable, value(variable, value));
+                SparseMap sparse = description.sparse.get(variable);
+                Value converted = value(variable, value);
+                put("set", state, variable, sparse == null ? converted : sparse.completed(converted, description.conversion));
             });
+        }
+
+        /** Lists a message that the step sends, where no transport can be {@linkplain Tracer#sending wrapped}. */
+        public Step sends(Object message) {
+            return trace == null ? this : change(() -> addSent(List.of(), message));
+        }
+
+        /** Lists a message that the step sends to a node. */
+        public Step sends(Object to, Object message) {
+            return trace == null ? this : change(() -> {
+                refuseIf(to == null, "the addressee of a message is null");
+                addSent(List.of(to), message);
+            });
+        }
+
+        private void addSent(List<Object> to, Object message) {
+            try {
+                details = details.withSent(Description.joined(details.sent(), List.of(trace.message(to, message))));
+            } catch (RuntimeException e) {
+                throw refusing("its message: " + e.getMessage(), e);
+            }
         }
 
         /**
@@ -696,7 +818,13 @@ public final class Tracer implements Closeable {
                         new IllegalStateException("The step " + action + " has no node. Say which one takes it: .at(\"p1\")."));
             }
             trace.watch.step(action);
-            slot = trace.append(nodeName(), content, before, reserved, isOpen ? readSince : 0);
+            if (outbox == null || outbox.isLogged()) {
+                outbox = transports.begin(trace, action);
+            }
+            if (outbox != null) {
+                transports.makeCurrent(outbox);
+            }
+            slot = trace.append(nodeName(), content, before, reserved, isOpen ? readSince : 0, outbox);
         }
 
         /** Ends the step with an event; null for none. */
@@ -704,15 +832,28 @@ public final class Tracer implements Closeable {
             if (isDiscarded) {
                 throw refusing("it was discarded", new IllegalStateException("The step " + action + " was discarded. Begin another."));
             } else if (isReserved && isOpen && content == null) {
+                if (outbox != null) {
+                    outbox.close();
+                }
                 trace.discard(slot, rows);
                 isOpen = false;
             } else if (isReserved && isOpen) {
+                if (outbox != null) {
+                    transports.makeCurrent(outbox);
+                    outbox.logged();
+                }
                 trace.settle(slot, content);
                 isOpen = false;
             } else if (!isReserved && content != null) {
                 place(content, false);
+                if (outbox != null) {
+                    outbox.logged();
+                }
             } else if (!isReserved && readSince > 0) {
                 trace.abandonRead(readSince);
+            }
+            if (content == null && !isReserved && outbox != null && outbox.close()) {
+                trace.refuse(action + " was discarded after it had sent messages");
             }
             // Until it is among the others, the step is under way: whoever closes the tracer meanwhile must not take the trace for whole.
             if (isOpen) {

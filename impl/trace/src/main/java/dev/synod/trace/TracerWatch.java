@@ -1,5 +1,6 @@
 package dev.synod.trace;
 
+import dev.synod.trace.binding.CallSites;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -20,6 +21,7 @@ public final class TracerWatch {
     private volatile @Nullable Runnable closer;
     private volatile @Nullable Consumer<IllegalStateException> lateSteps;
     private @Nullable ByteArrayOutputStream copy;
+    private volatile @Nullable CallSites sites;
 
     /** Is called on the threads that use tracers. */
     public interface Listener {
@@ -80,6 +82,15 @@ public final class TracerWatch {
     public void claim(Consumer<IllegalStateException> late, @Nullable ByteArrayOutputStream bytes) {
         lateSteps = late;
         copy = bytes;
+    }
+
+    /** Lets a tracer that is being opened note where the program logs each event. */
+    public void locateSteps(CallSites in) {
+        sites = in;
+    }
+
+    @Nullable CallSites sites() {
+        return sites;
     }
 
     /** Closes the tracer. */

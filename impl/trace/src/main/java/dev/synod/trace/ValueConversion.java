@@ -70,6 +70,20 @@ public final class ValueConversion {
         return new ValueConversion(Stream.concat(converters.stream(), Stream.of(added)).toList(), spelling, remedy);
     }
 
+    /** Adds to the records of a type a field with the simple name of their class, and makes such a record of each enum constant. */
+    ValueConversion withTypeField(Class<?> type, String field) {
+        return withConverter(type, object -> {
+            Optional<RecordType> record = RecordType.of(object.getClass());
+            if (record.isEmpty() && !(object instanceof Enum)) {
+                return object;
+            }
+            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+            fields.put(field, object instanceof Enum<?> constant ? constant : object.getClass().getSimpleName());
+            record.ifPresent(shape -> fields.putAll(shape.read(object).values()));
+            return new RecordType.Fields(fields);
+        });
+    }
+
     /** Sets the spelling of enum constants. */
     public ValueConversion withEnums(EnumSpelling chosen) {
         return new ValueConversion(converters, Objects.requireNonNull(chosen, "spelling"), remedy);
@@ -166,7 +180,7 @@ public final class ValueConversion {
 
     private static boolean isPlain(Object object) {
         return object instanceof String || isInteger(object) || object instanceof Boolean || object instanceof Enum
-                || object instanceof Value || object instanceof Collection || object instanceof Map;
+                || object instanceof Value || object instanceof Collection || object instanceof Map || object instanceof RecordType.Fields;
     }
 
     private static boolean isInteger(Object object) {

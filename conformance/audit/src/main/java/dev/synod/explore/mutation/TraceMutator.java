@@ -56,9 +56,9 @@ final class TraceMutator {
         TraceMutator tampering = new TraceMutator(replayer, seed);
         Set<String> done = new LinkedHashSet<>();
         for (Evidence evidence : good) {
-            // Without clocks, which would contradict each other.
+            // Without clocks, which would contradict each other, and without messages, which would give a tampered step away.
             Trace whole = Trace.of(evidence.trace());
-            Trace trace = new Trace(whole.header(), whole.first(LONGEST).events().stream()
+            Trace trace = new Trace(whole.header().withNetworks(List.of()), whole.first(LONGEST).events().stream()
                     .map(e -> new TraceEvent(e.n(), e.node(), null, e.action(), e.args(), e.state())).toList());
             tampering.extraChanges(evidence.name(), trace, done);
             tampering.repeats(evidence.name(), trace, done);
@@ -82,7 +82,7 @@ final class TraceMutator {
     }
 
     private static Trace withoutStates(Trace trace) {
-        return new Trace(trace.header().withObserved(List.of()), trace.events().stream()
+        return new Trace(trace.header().withObserved(List.of()).withNetworks(List.of()), trace.events().stream()
                 .map(e -> new TraceEvent(e.n(), e.node(), null, e.action(), e.args(), Map.of())).toList());
     }
 

@@ -48,7 +48,7 @@ public enum TraceForm {
     }
 
     private TraceHeader of(TraceHeader h) {
-        return this == VARIABLES ? h : TraceHeader.of(h.spec()).withConstants(h.constants())
+        return this == VARIABLES ? h.withNetworks(List.of()) : TraceHeader.of(h.spec()).withConstants(h.constants())
                 .withNullConstant(h.nullConstant()).withSelf(h.self()).withHidden(h.hidden()).withSource(h.source());
     }
 

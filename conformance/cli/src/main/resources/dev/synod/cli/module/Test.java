@@ -2,7 +2,7 @@ package @package@;
 
 import dev.synod.junit.Conforms;
 import dev.synod.junit.TraceRecorder;
-@value.import@@imports@import org.junit.jupiter.api.Test;
+@value.import@@imports@@transport.import@import org.junit.jupiter.api.Test;
 
 class @Module@Test {
 

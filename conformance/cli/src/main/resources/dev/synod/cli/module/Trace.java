@@ -1,7 +1,7 @@
 package @package@;
 
 import dev.synod.trace.Tracer;
-
+@transport.import@
 /**
  * Logs the steps of a program as actions of {@code specs/@name@/@module@.tla}, each by a method.
  *
@@ -21,4 +21,4 @@ public final class @Module@Trace {
     public static Tracer.Description of(@constants@) {
         return Tracer.of("@name@/@module@")@description@;
     }
-@actions@@messages@}
+@sending@@actions@@messages@}

@@ -138,7 +138,8 @@ public final class Constants {
             case GRADING -> "Declare only the constants of the lab's examples";
             case EXPLORATION -> "Add it to the algorithm's constants, or define it";
             default -> "Add it to " + config + (request.supplier().isEmpty() ? example(constants)
-                    : ", or under \"constants\" of a trace or a mapping; with Tracer, call constant or constantOfLogged");
+                    : ", or under \"constants\" of a trace or a mapping; with Tracer, call constant or constantOfLogged, or "
+                            + "nullIs for the constant that null stands for");
         };
         return Finding.of(FindingKind.MISSING_CONSTANT, Place.of(constants.get(0).position()),
                 (request.supplier().isEmpty() || request.supplied().isEmpty() ? "there is " : request.supplier() + " gives ") + named,

@@ -25,6 +25,8 @@ final class Inexpressible {
             refuse(trace, event.details().stutter() || event.details().optional() || StateLine.is(event), "stuttering or optional steps");
             refuse(trace, Stream.concat(Stream.ofNullable(event.args()), Stream.of(event.state())).flatMap(all -> all.values().stream())
                     .anyMatch(Value.Partial.class::isInstance), "partial values");
+            refuse(trace, !header.networks().isEmpty() && event.sent().stream().anyMatch(sent -> sent.message() instanceof Value.Partial),
+                    "partial messages");
         }
     }
 

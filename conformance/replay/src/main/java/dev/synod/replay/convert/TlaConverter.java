@@ -5,9 +5,12 @@ import dev.synod.replay.convert.SpecActions.Choice;
 import dev.synod.replay.convert.SpecActions.Leaf;
 import dev.synod.replay.convert.SpecActions.Range;
 import dev.synod.replay.convert.SpecActions.Use;
+import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.source.Library;
+import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.source.SpecSource;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
@@ -57,12 +60,14 @@ public final class TlaConverter {
     private static final String CHOICE = "Trace_Choice_";
 
     private final Path spec;
+    private final Library library;
     private final SpecActions actions;
     private final int hiddenSteps;
 
     private final SpecConfiguration configuration;
 
-    private TlaConverter(Path spec, SpecActions actions, SpecConfiguration configuration, int hiddenSteps) {
+    private TlaConverter(Path spec, Library library, SpecActions actions, SpecConfiguration configuration, int hiddenSteps) {
+        this.library = library;
         this.spec = spec;
         this.configuration = configuration;
         this.actions = actions;
@@ -86,13 +91,14 @@ public final class TlaConverter {
      * so.
      */
     public static TlaConverter of(Path spec, List<Path> library, SpecConfiguration configuration) {
-        return new TlaConverter(spec, SpecActions.of(spec, new Library(spec, library, Set.of()), configuration), configuration,
+        Library modules = new Library(spec, library, Set.of());
+        return new TlaConverter(spec, modules, SpecActions.of(spec, modules, configuration), configuration,
                 ReplayLimits.DEFAULT.hiddenSteps());
     }
 
     /** Returns a converter with the limit on hidden actions between two events that the replay has. */
     public TlaConverter withLimits(ReplayLimits limits) {
-        return new TlaConverter(spec, actions, configuration, limits.hiddenSteps());
+        return new TlaConverter(spec, library, actions, configuration, limits.hiddenSteps());
     }
 
     /**
@@ -107,6 +113,8 @@ public final class TlaConverter {
         for (SpecTrace trace : traces) {
             check(trace, header);
         }
+        SendsText sends = SendsText.of(traces, own -> new LoadedSpecification(
+                new SpecSource(spec, library, configuration.applied(own), SpecBounds.NONE, configuration), null));
         TlaText text = new TlaText(header.nullConstant());
         boolean hidden = traces.stream().anyMatch(t -> !t.header().hidden().isEmpty());
         StringBuilder module = new StringBuilder();
@@ -128,7 +136,7 @@ public final class TlaConverter {
         initial(traces, module);
         module.append('\n')
                 .append("\\* Is the step one that explains no event?\nTrace_IsHidden == ")
-                .append(hidden ? "Trace_i' = Trace_i" : "FALSE").append("\n\n").append(STEP);
+                .append(hidden ? "Trace_i' = Trace_i" : "FALSE").append("\n\n").append(STEP).append(sends.isOn() ? sends.definitions() : "");
         rewrite(traces, text, module, config);
         module.append((hidden ? HIDDEN_NEXT.replace("MOST", Integer.toString(hiddenSteps)) : NEXT)
                 .replace("/\\ Next\n", "/\\ " + actions.next() + "\n"));
@@ -136,12 +144,14 @@ public final class TlaConverter {
             module.append("  /\\ Trace_Logged(\"").append(variable).append("\", ").append(variable).append(", ")
                     .append(variable).append("')\n");
         }
-        module.append(REPORT).append("====\n");
+        module.append(sends.isOn() ? "  /\\ Trace_Sends = TRUE\n" : "").append(REPORT).append("====\n");
         text.models().forEach((model, declared) -> {
             head.append("CONSTANT ").append(declared).append('\n');
             config.append("  ").append(declared).append(" = ").append(model).append('\n');
         });
-        return new TlaModule(name, head.append(module).toString(), config.toString(), warnings(traces));
+        List<String> warnings = warnings(traces);
+        warnings.addAll(sends.notes());
+        return new TlaModule(name, head.append(module).toString(), config.toString(), warnings);
     }
 
     /** Writes the actions anew, each with its guard and its ranges, and has the configuration put them in the places of the old ones. */
@@ -342,6 +352,7 @@ public final class TlaConverter {
                 trace.header().initial().values().forEach(v -> collect(v, found));
                 for (TraceEvent event : trace.events()) {
                     event.state().values().forEach(v -> collect(v, found));
+                    event.sent().forEach(sent -> collect(sent.message(), found));
                     if (event.args() != null) {
                         event.args().values().forEach(v -> collect(v, found));
                     }
@@ -424,6 +435,7 @@ public final class TlaConverter {
         fields.put("observed", TlaText.strings(header.observed()));
         fields.put("shared", TlaText.strings(header.shared()));
         fields.put("hidden", TlaText.strings(header.hidden()));
+        fields.put("sends", SendsText.truth(!header.networks().isEmpty()));
         fields.put("self", TlaText.strings(header.self() == null ? List.of() : List.of(header.self())));
         module.append("Trace_Header_").append(t).append("(Trace_x) == ")
                 .append(TlaText.record(List.copyOf(fields.entrySet()))).append("\n\n");
@@ -475,13 +487,18 @@ public final class TlaConverter {
                 whole.put(variable, value);
             }
         });
-        return TlaText.record(List.of(
+        List<Map.Entry<String, String>> fields = new ArrayList<>(List.of(
                 Map.entry("node", node(header, event.node(), text)),
                 Map.entry("named", event.action() == null ? "FALSE" : "TRUE"),
                 Map.entry("action", TlaText.string(event.action() == null ? "" : event.action())),
                 Map.entry("args", event.args() == null ? TlaText.NOTHING : text.fields(event.args())),
                 Map.entry("state", text.fields(whole)),
                 Map.entry("changed", TlaText.record(changed))));
+        if (!header.networks().isEmpty()) {
+            fields.add(Map.entry("sent", SendsText.sent(event, text)));
+            fields.add(Map.entry("interrupted", SendsText.truth(event.details().interrupted())));
+        }
+        return TlaText.record(fields);
     }
 
     /** Writes an action behind its guard. */

@@ -69,6 +69,10 @@ public record Refutation(LoadedSpecification specification, SecondJudge second, 
             return false;
         }
         EventReader reader = search.reader();
+        if (reader.sends().hasRefused(event.event())) {
+            // Both evaluators allow the step. Its messages are wrong, and the second judge does not look at those.
+            return false;
+        }
         return withOldValues(event, reader.fitting(event, refused.from(), line), line).stream().limit(MOST_ASKED).anyMatch(state -> {
             State given = reader.given(state, event.event(), event.node(), line);
             return Arrays.stream(reader.logged(state, event.event(), event.node(), line)).noneMatch(Partial.class::isInstance)

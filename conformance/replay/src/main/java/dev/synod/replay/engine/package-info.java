@@ -20,6 +20,7 @@
  *   <li>The logged variables are fixed in the next state before the action is evaluated, so that the evaluator compares
  *       instead of enumerating. Only the variables that the trace does not log come out of the evaluation.
  *   <li>A {@code Partial} value is a filter on a variable's next value, and {@code Checks} evaluates the logged expressions.
+ *   <li>{@code SendCheck} compares the logged messages with what the step adds to the network.
  *   <li>Coverage evaluates each accepted step once more, in a program that records which arms it takes.
  * </ul>
  *
@@ -39,7 +40,7 @@
  * </ul>
  *
  * <p>The floors, each of which knows only those before it: {@code values}, {@code specification}, {@code analysis},
- * {@code search}, {@code explanation}, {@code stepping}. None knows {@code dev.synod.replay}, where {@code SpecEngine},
+ * {@code messages}, {@code search}, {@code explanation}, {@code stepping}. None knows {@code dev.synod.replay}, where {@code SpecEngine},
  * {@code ReplaySession} and {@code EngineStepper} adapt them to the public interfaces.
  */
 @API(status = API.Status.INTERNAL)

@@ -76,6 +76,7 @@ record RecordedHistory(String name, @Nullable TraceHeader header, List<Entry> ca
             EventDetails details = event.details();
             EventDetails.Time time = details.time();
             if (time == null || event.action() == null || !event.state().isEmpty() || !details.checks().isEmpty() || details.stutter()
+                    || !event.sent().isEmpty()
                     || details.ifEnabled() || event.clock() != null && !Set.of(event.node()).containsAll(event.clock().keySet())) {
                 throw new TraceFormatException(name, trace.line(), 0, "an event that is not a call",
                         "an action with its arguments and a time, and no state, checks or messages", "Use synod replay for other traces");

@@ -52,6 +52,8 @@ public record ReplayResult(
 
     /** What a header's source has if the trace is that of a machine of the kit. */
     private static final String MACHINE = "algorithm";
+    private static final String UNSENT = ". If messages are kept there, one that is never sent goes unnoticed: name the \"network\" and log "
+            + "what each step has \"sent\"";
 
     /**
      * What the second evaluator judged, which shares no code with TLC.
@@ -144,7 +146,8 @@ public record ReplayResult(
         // A machine of the kit logs all of its state. What is left is the network, which is no node's to log.
         if (!open.variables().isEmpty() && header != null && !header.source().containsKey(MACHINE)) {
             gaps.add(Finding.of(FindingKind.UNLOGGED_VARIABLE, "it does not log " + String.join(", ", open.variables())
-                    + ", so the program's values are not checked"));
+                    + ", so " + (open.variables().size() == 1 ? "that variable is" : "those variables are")
+                    + " not compared with the program" + (header.networks().isEmpty() ? UNSENT : "")));
         }
         open.arguments().forEach((action, arguments) -> gaps.add(Finding.of(FindingKind.UNLOGGED_ARGUMENT,
                 "it does not record " + String.join(", ", arguments) + " of " + action + ", so any value that allows the step is accepted"

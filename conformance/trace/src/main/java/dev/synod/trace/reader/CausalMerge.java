@@ -68,6 +68,7 @@ public class CausalMerge implements Closeable {
             differs(source, "self", first.self(), source.header().self());
             differs(source, "observed", first.observed(), source.header().observed());
             differs(source, "shared", first.shared(), source.header().shared());
+            differs(source, "network", first.networks(), source.header().networks());
             differs(source, "hidden", first.hidden(), source.header().hidden());
             differs(source, "optional", first.optional(), source.header().optional());
             differs(source, "absent", first.sampled(), source.header().sampled());

@@ -142,7 +142,8 @@ public final class Ledger implements Closeable {
         }
         checksumOf = connection.prepareStatement("select checksum from state where variable = ? and key = ?");
         putChain = connection.prepareStatement("update about set value = ? where key = '" + CHAIN + "'");
-        insertEvent = connection.prepareStatement("insert into events values (?, ?, ?, ?, ?)");
+        SentColumn.addIfAbsent(connection);
+        insertEvent = connection.prepareStatement("insert into events values (?, ?, ?, ?, ?, ?)");
         putState = connection.prepareStatement("insert into state (variable, key, value, checksum) values (?, ?, ?, ?)"
                 + " on conflict (variable, key) do update set value = excluded.value, checksum = excluded.checksum");
         removeState = connection.prepareStatement("delete from state where variable = ? and key = ?");
@@ -359,7 +360,7 @@ public final class Ledger implements Closeable {
             statement.execute("pragma application_id = " + APPLICATION);
             statement.execute("create table about (key text primary key, value text) without rowid");
             statement.execute(StateRows.CREATE);
-            statement.execute("create table events (n integer primary key, action text, args text, state text, clock text)");
+            statement.execute("create table events (n integer primary key, action text, args text, state text, clock text, sent text)");
         }
         try (PreparedStatement insert = connection.prepareStatement("insert into about values (?, ?)")) {
             for (Map.Entry<String, String> e : owner.entrySet()) {
@@ -596,6 +597,7 @@ public final class Ledger implements Closeable {
                 insertEvent.setString(3, ValueJson.text(event.args()));
                 insertEvent.setString(4, ValueJson.text(event.state()));
                 insertEvent.setString(5, clock(event.clock()));
+                insertEvent.setString(6, SentColumn.text(event.sent()));
                 insertEvent.execute();
             }
             RecordShape shape = RecordShape.of(after.getClass());
@@ -745,7 +747,7 @@ public final class Ledger implements Closeable {
 
     /**
      * Writes the trace that a ledger holds, complete with its footer; the stream stays open. Of the initial state it tells
-     * what the node has noted, whatever the header says.
+     * what the node has noted, whatever the header says. It has no messages if an earlier release has recorded some of its events.
      *
      * @return the number of events
      * @throws LedgerException if the ledger cannot be read
@@ -763,10 +765,12 @@ public final class Ledger implements Closeable {
     static long export(Path folder, TraceHeader header, String node, long last, OutputStream out, UnaryOperator<EarlierEvent> translate) {
         Path file = folder.resolve(FILE);
         try (Connection connection = connectToRead(file); Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(
-                        "select n, action, args, state, clock from events where n <= " + last + " order by n")) {
+                ResultSet row = statement.executeQuery("select n, action, args, state, clock, " + SentColumn.selected(connection)
+                        + " from events where n <= " + last + " order by n")) {
+            boolean withSends = !header.networks().isEmpty() && SentColumn.isComplete(connection);
+            TraceHeader own = withSends ? header : header.withNetworks(List.of());
             // Not closed: the stream is the caller's.
-            TraceWriter writer = new TraceWriter(out, header.withInitial(initial(connection, node, file)));
+            TraceWriter writer = new TraceWriter(out, own.withInitial(initial(connection, node, file)));
             long earlier = LedgerMigration.lastEarlierEvent(about(connection));
             while (row.next()) {
                 String action = row.getString(2);
@@ -776,10 +780,21 @@ public final class Ledger implements Closeable {
                     action = event.action();
                     args = event.args();
                 }
-                writer.writeJson(row.getLong(1), node, row.getString(5), action, args, row.getString(4));
+                writer.writeJson(row.getLong(1), node, row.getString(5), action, args, row.getString(4),
+                        withSends ? SentColumn.messages(row.getString(6)) : List.of());
             }
             writer.finish();
             return writer.events();
+        } catch (SQLException e) {
+            throw unusable(file, "is damaged, or not a ledger: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns whether the ledger in that folder knows the messages of all its events. */
+    static boolean hasAllSends(Path folder) {
+        Path file = folder.resolve(FILE);
+        try (Connection connection = connectToRead(file)) {
+            return SentColumn.isComplete(connection);
         } catch (SQLException e) {
             throw unusable(file, "is damaged, or not a ledger: " + e.getMessage(), e);
         }
@@ -953,7 +968,7 @@ public final class Ledger implements Closeable {
     }
 
     private static List<List<String>> events(Connection connection) throws SQLException {
-        return table(connection, "select n, action, args, state, clock from events order by n");
+        return table(connection, "select n, action, args, state, clock, " + SentColumn.selected(connection) + " from events order by n");
     }
 
     private static List<List<String>> table(Connection connection, String query) throws SQLException {
@@ -973,13 +988,15 @@ public final class Ledger implements Closeable {
 
     /** Adds those events that are not there. */
     private static void insert(Path file, List<List<String>> events) throws SQLException {
-        try (Connection connection = connect(file, false);
-                PreparedStatement insert = connection.prepareStatement("insert or ignore into events values (?, ?, ?, ?, ?)")) {
-            for (List<String> event : events) {
-                for (int i = 0; i < event.size(); i++) {
-                    insert.setString(i + 1, event.get(i));
+        try (Connection connection = connect(file, false)) {
+            SentColumn.addIfAbsent(connection);
+            try (PreparedStatement insert = connection.prepareStatement("insert or ignore into events values (?, ?, ?, ?, ?, ?)")) {
+                for (List<String> event : events) {
+                    for (int i = 0; i < event.size(); i++) {
+                        insert.setString(i + 1, event.get(i));
+                    }
+                    insert.execute();
                 }
-                insert.execute();
             }
             connection.commit();
         }

@@ -61,12 +61,15 @@ public final class LiveTraces {
                 end.setValue(last);
             }
         }
+        // The traces are merged, so either all of them have messages or none.
+        boolean withSends = cut.keySet().stream().allMatch(node -> Ledger.hasAllSends(folders.resolve(node)));
+        TraceHeader common = withSends ? header : header.withNetworks(List.of());
         Files.createDirectories(out);
         List<Path> traces = new ArrayList<>();
         for (Map.Entry<String, Long> end : cut.entrySet()) {
             Path trace = out.resolve(end.getKey() + ".ndjson");
             OutputFile.write(trace,
-                    stream -> Ledger.export(folders.resolve(end.getKey()), header, end.getKey(), end.getValue(), stream, translate));
+                    stream -> Ledger.export(folders.resolve(end.getKey()), common, end.getKey(), end.getValue(), stream, translate));
             traces.add(trace);
         }
         return traces;

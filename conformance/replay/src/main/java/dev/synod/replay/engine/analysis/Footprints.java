@@ -297,6 +297,11 @@ public final class Footprints {
         return own;
     }
 
+    /** Returns whether a variable is a stock to which a disjunct adds nothing. */
+    public boolean onlyTakes(Plan plan, Variable variable) {
+        return isStock(variable) && !byPlan.get(plan).adds.get(positions.get(variable));
+    }
+
     /** Returns whether a disjunct may change a variable. */
     public boolean mayChange(Plan plan, Variable variable) {
         Footprint f = byPlan.get(plan);

@@ -11,9 +11,13 @@ import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.LargeSet;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Order;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
+import dev.synod.replay.engine.messages.RecordRemedy;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.values.TraceValues;
 import dev.synod.replay.result.VariableDifference;
@@ -72,7 +76,14 @@ final class StateDifferences implements Diagnosis.Wording {
             return ": the trace has a string, and the set a model value of that name, which is written {\"#model\":\""
                     + Atom.string(value) + "\"}, or read by a mapping with a type in capitals, \"type\":\"NODE\"";
         }
-        return "";
+        String[] remedy = {""};
+        if (value instanceof FunctionValue && (set instanceof ArraySet || set instanceof LargeSet)) {
+            ((SetValue) set).anyMatch(element -> {
+                remedy[0] = RecordRemedy.of(value, element);
+                return !remedy[0].isEmpty();
+            });
+        }
+        return remedy[0];
     }
 
     @Override
@@ -100,7 +111,24 @@ final class StateDifferences implements Diagnosis.Wording {
                     .orElse(entry.name() + "' is " + logged + ", and not " + expected);
         }
         return entry.ifLong(ValueDifferences.LOGGED)
-                .orElse(entry.name() + "' is " + expected + " by the specification and " + logged + " in the trace");
+                .orElse(entry.name() + "' is " + expected + " by the specification and " + logged + " in the trace") + remedy(entry);
+    }
+
+    /** Returns a sentence to append if the logged value looks like a sparse map or an untyped record; otherwise nothing. */
+    private String remedy(Entry entry) {
+        if (!(entry.expected() instanceof FunctionValue expected && entry.logged() instanceof FunctionValue logged)) {
+            return "";
+        } else if (specification.values().isRecord(expected)) {
+            return RecordRemedy.of(logged, expected);
+        }
+        List<Value> omitted = Order.sorted(expected.domain()).stream().filter(key -> logged.get(key) == null).toList();
+        List<Value> values = omitted.stream().map(expected::apply).distinct().toList();
+        // A key that the step adds to the domain is no default: the code has failed to insert it.
+        boolean isSparse = values.size() == 1 && entry.before() instanceof FunctionValue before
+                && before.domain().equals(expected.domain()) && (!(expected instanceof TupleValue) || values.get(0).kind() == Value.Kind.MODEL)
+                && logged.domain().allMatch(key -> logged.apply(key).equals(expected.get(key)));
+        return !isSparse ? "" : ". The logged map omits the keys whose value is " + Partial.show(values.get(0))
+                + "; if it is meant so, add them with Tracer's sparse(keys, value, variables)";
     }
 
     /** Returns where the action's own effect differs from what the trace gives, for the next state that differs least. */

@@ -58,7 +58,7 @@ final class CandidateSteps {
         allLogged = logged.containsAll(specification.variables().keySet());
         eventSteps = new EventSteps(successors, reader, symmetry, known.histories, assignment.independence());
         hiddenSteps = new HiddenSteps(specification, hidden, limits, reader, successors, symmetry);
-        reduction = assignment.footprints() == null ? null
+        reduction = assignment.footprints() == null || reader.sends().variables() == null ? null
                 : new HiddenReduction(specification, assignment.footprints(), reader, successors, limits, hidden);
     }
 

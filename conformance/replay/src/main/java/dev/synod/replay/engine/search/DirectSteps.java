@@ -67,6 +67,9 @@ final class DirectSteps {
                 }
             }
             State to = step(action, arguments, from, reader.logged(from, event.event(), event.node(), line));
+            if (to != null && reader.sends().mismatch(event.event(), event.node(), from, to) != null) {
+                return null;
+            }
             RowDoubts doubts = reader.tables().doubts();
             if (to != null && doubts != null) {
                 Plan plan = event.plans().get(0);

@@ -150,7 +150,10 @@ record EventSteps(Successors successors, EventReader reader, SymmetryWatch symme
             if (unfit != null && !fits) {
                 throw unfit;
             }
-            return new Taken(from.with(after.list()), actions, missed, mayComeFirst && unfit == null);
+            // A message that is wrong here may be right after another node has put it into a set. One that is right stays so, since the
+            // events that this one may move past only add to the set. Nothing of the kind is known of a computed network.
+            boolean dependsOnOrder = reader.sends().hasRefused(event.event()) || reader.sends().variables() == null;
+            return new Taken(from.with(after.list()), actions, missed, mayComeFirst && unfit == null && !dependsOnOrder);
         }
     }
 }

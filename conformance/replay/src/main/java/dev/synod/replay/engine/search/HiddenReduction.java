@@ -143,9 +143,19 @@ public final class HiddenReduction {
             }
         }
         for (Plan plan : hidden) {
-            open |= event.plans().stream().anyMatch(of -> footprints.conflict(plan, of));
+            open |= event.plans().stream().anyMatch(of -> conflict(plan, of));
         }
         return new Owner(event.plans(), owner, open, arguments, notes);
+    }
+
+    /**
+     * Returns whether a hidden step may have to come before an event. If messages are logged, every event reads the network, whatever
+     * its action does: a message is new only if no hidden step has sent it. A step that only takes from a stock can still be delayed,
+     * because logged messages that agree with a stock also agree with a larger one.
+     */
+    private boolean conflict(Plan step, Plan event) {
+        return footprints.conflict(step, event) || Objects.requireNonNull(reader.sends().variables()).stream()
+                .anyMatch(network -> footprints.mayChange(step, network) && !footprints.onlyTakes(step, network));
     }
 
     private final class Owner {
@@ -170,7 +180,7 @@ public final class HiddenReduction {
         /** Returns whether a hidden step may have to come right before the event. */
         boolean mayComeLast(Plan plan, Context context) {
             Bound id = footprints.owner(plan);
-            if (event.stream().anyMatch(e -> footprints.conflict(plan, e))) {
+            if (event.stream().anyMatch(e -> conflict(plan, e))) {
                 return true;
             } else if (id == null || value == null && !open) {
                 return false;

@@ -11,6 +11,7 @@ import dev.synod.engine.value.Hole;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
+import dev.synod.replay.engine.messages.MissingSends;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
@@ -45,17 +46,19 @@ final class LoggedGuards {
     private final Set<Variable> open;
     private final State from;
     private final State to;
+    private final MissingSends.Assignments sends;
     private int formulas;
 
     /** Takes the states around a step; the values of the open variables in them do not count. */
-    LoggedGuards(LoadedSpecification specification, Set<Variable> open, State from, State to) {
+    LoggedGuards(LoadedSpecification specification, Set<Variable> open, State from, State to, MissingSends.Assignments sends) {
+        this.sends = sends;
         this.specification = specification;
         this.open = open;
         this.from = from;
         this.to = to;
     }
 
-    /** Returns false only if no step of a disjunct has these arguments and the logged values. */
+    /** Returns false only if no step of a disjunct has these arguments, the logged values and the logged messages. */
     boolean mayAllow(Plan plan, @Nullable String action, Map<String, Value> arguments) {
         Map<Symbol.Bound, Value> given = new HashMap<>();
         arguments.forEach((name, value) -> {
@@ -118,7 +121,15 @@ final class LoggedGuards {
         } else if (definition != null && definition.kind() == Definition.Kind.OPERATOR && depth < DEEPEST) {
             return mayHold(definition.body(), context.enter((Expr.Call) formula), depth + 1);
         }
-        return !Boolean.FALSE.equals(truth(formula, context));
+        return !Boolean.FALSE.equals(truth(formula, context)) && !addsUnloggedMessage(formula, context);
+    }
+
+    private boolean addsUnloggedMessage(Expr formula, Context context) {
+        if (!formula.is(Builtin.EQUAL) || !formula.parts().get(0).is(Builtin.PRIME)) {
+            return false;
+        }
+        Variable variable = specification.engine().variable(formula.parts().get(0).parts().get(0));
+        return variable != null && sends.addUnlogged(variable, new Context.Item(formula.parts().get(1), context), this::value);
     }
 
     private boolean mayExist(List<Expr.Range> ranges, Context context, Predicate<Context> body) {

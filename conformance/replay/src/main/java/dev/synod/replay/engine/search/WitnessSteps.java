@@ -4,6 +4,7 @@ import dev.synod.engine.State;
 import dev.synod.engine.Variable;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.Value;
+import dev.synod.replay.engine.messages.MissingSends;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.source.SpecException;
 import dev.synod.trace.TraceEvent;
@@ -35,6 +36,8 @@ final class WitnessSteps implements WitnessSearch.Steps {
     private final Map<Integer, DecodedEvent> decoded = new HashMap<>();
     /** The variables whose values may differ between the behaviours that explain the events so far. */
     private final Set<Variable> open = new HashSet<>();
+    /** Null before {@link #begin}. */
+    private @Nullable MissingSends missingSends;
 
     WitnessSteps(LoadedSpecification specification, EventReader reader, Successors successors, List<Plan> hidden, List<TraceEvent> events,
             long[] lines, SearchNotes notes) {
@@ -49,6 +52,7 @@ final class WitnessSteps implements WitnessSearch.Steps {
 
     /** Notes the variables in which the initial states differ, and those that a hidden step may change. */
     void begin(List<State> initial) {
+        missingSends = new MissingSends(specification.engine(), reader.sends(), hidden, initial);
         State first = initial.get(0);
         State kept = hidden.isEmpty() ? first : reader.unchanged(first);
         specification.variables().values().stream().filter(variable -> kept.find(variable) == null
@@ -70,9 +74,14 @@ final class WitnessSteps implements WitnessSearch.Steps {
                 open.add(variable);
             }
         }
-        LoggedGuards guards = new LoggedGuards(specification, open, from, given);
-        return !optional && !event.plans().isEmpty()
+        MissingSends missing = Objects.requireNonNull(missingSends);
+        LoggedGuards guards = new LoggedGuards(specification, open, from, given, missing.of(event.event(), event.node(), from));
+        boolean impossible = !optional && !event.plans().isEmpty()
                 && event.plans().stream().noneMatch(plan -> guards.mayAllow(plan, event.event().action(), reader.arguments(event, plan)));
+        if (reader.sends().isOn()) {
+            missing.passed(event.event());
+        }
+        return impossible;
     }
 
     DecodedEvent decoded(int position, State state) {

@@ -28,6 +28,7 @@ final class ConditionWatch {
             keys.rules.forEach(other -> failed.add(other.when()));
         }
         keys.expressions.checks().forEach(check -> look(check.when(), line));
+        keys.expressions.sent().forEach(send -> look(send.when(), line));
         if (rule == null) {
             return;
         }
@@ -35,6 +36,7 @@ final class ConditionWatch {
         for (Rule.Step step : rule.steps()) {
             look(step.when(), line);
             step.expressions().checks().forEach(check -> look(check.when(), line));
+            step.expressions().sent().forEach(send -> look(send.when(), line));
         }
     }
 

@@ -44,7 +44,7 @@ final class FieldWatch {
 
     private ReadPlaces read(@Nullable Rule rule, List<TraceEvent> events, JsonNode line) {
         String action = events.get(0).action();
-        if (rule == null && action != null && keys.expressions.checks().isEmpty()) {
+        if (rule == null && action != null && keys.expressions.checks().isEmpty() && keys.networks.isEmpty()) {
             return mapping.tree(action, () -> used(null, events, line));
         }
         List<JsonPointer> used = used(rule, events, line);
@@ -98,6 +98,12 @@ final class FieldWatch {
                 use(check.value(), used);
                 used.addAll(check.when().places());
                 use(check.words().contains("node") ? node : null, used);
+            }
+        }
+        for (LoggedSend send : expressions.sent()) {
+            if (send.when().holds(line)) {
+                send.places().forEach(place -> use(place, used));
+                used.addAll(send.when().places());
             }
         }
         expressions.names().forEach((name, place) -> {

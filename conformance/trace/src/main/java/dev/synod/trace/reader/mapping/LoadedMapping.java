@@ -151,7 +151,7 @@ public final class LoadedMapping {
         TraceHeader header =
                 TraceHeader.of(keys.spec).withConstants(given).withNullConstant(keys.nullConstant).withSelf(keys.self)
                         .withObserved(named(LoggedAs.NODE)).withShared(shared()).withHidden(keys.hidden).withInitial(before)
-                        .withOptions(keys.options);
+                        .withOptions(keys.options).withNetworks(keys.networks);
         List<String> kinds = keys.nodeKinds();
         Map<String, Value> source = new LinkedHashMap<>();
         if (!kinds.isEmpty()) {
@@ -469,6 +469,7 @@ public final class LoadedMapping {
     private static void add(ReadPlaces places, Rule.Expressions expressions) {
         expressions.places().forEach(places::add);
         expressions.checks().forEach(check -> check.when().places().forEach(places::add));
+        expressions.sent().forEach(send -> send.when().places().forEach(places::add));
     }
 
     private void addCommon(ReadPlaces places, @Nullable String actionName) {

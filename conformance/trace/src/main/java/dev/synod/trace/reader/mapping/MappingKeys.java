@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.synod.trace.HeaderOptions;
+import dev.synod.trace.TraceNetwork;
 import dev.synod.trace.Value;
 import dev.synod.trace.json.Nodes;
+import dev.synod.trace.reader.syntax.HeaderParser;
 import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.LogSyntax;
 import dev.synod.trace.reader.syntax.ValueType;
@@ -44,6 +46,7 @@ public final class MappingKeys {
     /** The values that variables have before the first event. */
     public Map<String, Value> initial = Map.of();
     public List<String> hidden = List.of();
+    List<TraceNetwork> networks = List.of();
     public @Nullable Places node;
     public @Nullable Place clock;
     /** The nodes to which the elements of a clock that is an array belong. */
@@ -113,7 +116,7 @@ public final class MappingKeys {
         text.object(root, "", "format", "log", "spec", "constants", "null", "self", "hidden", "node", "clock", "action",
                 "arguments", "variables", "initial", "absent", "before", "skip", "ignore", "end", "rules", "checks", "let", "others",
                 "start", "time", "order", "rotated", "pattern", "prefix", "text", "parse", "encoding", "runs", "setup", "multiline",
-                "records", "$schema");
+                "records", "network", "sent", "$schema");
         // Only editors use it.
         text.text(root, "", "$schema", "");
         if (!FORMAT.equals(text.text(root, "", "format", null))) {
@@ -150,7 +153,16 @@ public final class MappingKeys {
         rotated = text.flag(root, "", "rotated");
         runs = root.has("runs") ? RunKeys.of(root, text, ruleKeys) : null;
         setup = root.has("setup") ? ruleKeys.condition(root.get("setup"), "/setup") : null;
+        networks = root.has("network") ? networks(root.get("network")) : List.of();
         checkConsistent(root);
+    }
+
+    private List<TraceNetwork> networks(JsonNode json) {
+        try {
+            return TraceNetwork.fromValue(text.value(ValueType.Any.ANY, json, "/network"));
+        } catch (IllegalArgumentException e) {
+            throw text.error("/network", String.valueOf(e.getMessage()), HeaderParser.NETWORK_FORMS, "Correct it");
+        }
     }
 
     /** Returns whether a file may hold several runs. The second line of a ShiViz log can say so. */
@@ -258,6 +270,17 @@ public final class MappingKeys {
                 && allRules().anyMatch(rule -> rule.steps().size() > 1 || rule.steps().stream().anyMatch(Rule.Step::optional))) {
             throw text.error("/rules", "several or optional steps of a line, beside updates or \"before\"", "one step per line",
                     "Give the values by \"checks\" instead");
+        }
+        boolean readsSends = !expressions.sent().isEmpty()
+                || allRules().flatMap(rule -> rule.steps().stream()).anyMatch(step -> !step.expressions().sent().isEmpty());
+        if (readsSends == networks.isEmpty()) {
+            throw text.error(readsSends ? "" : "/network", "only one of \"network\" and \"sent\"", "both or neither",
+                    "Name the specification's variable under \"network\", and say under \"sent\" where a line has its messages");
+        }
+        if (!expressions.sent().isEmpty()
+                && allRules().anyMatch(rule -> rule.steps().size() > 1 || rule.steps().stream().anyMatch(Rule.Step::optional))) {
+            throw text.error("/sent", "messages of a whole line, beside lines with several or optional steps", "messages of a step",
+                    "Move \"sent\" into the step that sends them");
         }
         if (restFromInit && !options.midRun()) {
             throw text.error("/initial/*", "\"*\" without \"start\":\"mid-run\"", "both or neither", "Remove it");
@@ -394,7 +417,7 @@ public final class MappingKeys {
         List<Rule.Check> checks = new ArrayList<>(expressions.checks());
         checks.add(Rule.Check.of(Condition.ALWAYS, loggedAs == LoggedAs.NODE ? field.group(1) + "[node]" + field.group(2) : expression,
                 place, false));
-        expressions = new Rule.Expressions(checks, expressions.names());
+        expressions = new Rule.Expressions(checks, expressions.names(), expressions.sent());
     }
 
     private Places node(JsonNode json) {

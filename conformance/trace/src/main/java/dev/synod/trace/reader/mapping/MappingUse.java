@@ -64,7 +64,7 @@ public final class MappingUse {
     }
 
     private static boolean constrains(TraceEvent event) {
-        return !event.details().optional() && (event.action() != null || event.args() != null
+        return !event.details().optional() && (event.action() != null || event.args() != null || !event.sent().isEmpty()
                 || event.details().checks().stream().anyMatch(check -> NAME.matcher(check.expression()).find())
                 || event.state().values().stream().anyMatch(value -> value != Value.UNLOGGED));
     }

@@ -61,6 +61,7 @@ final class PointerWatch {
         look(mapping.keys().node == null ? null : mapping.keys().node.of(action), line);
         mapping.keys().expressions.checks().forEach(check -> look(check.value(), line));
         mapping.keys().expressions.names().forEach((name, place) -> look(place, line));
+        mapping.keys().expressions.sent().stream().flatMap(LoggedSend::places).forEach(place -> look(place, line));
         look(mapping.keys().action, line);
         look(mapping.keys().clock, line);
     }

@@ -59,13 +59,14 @@ public record Rule(Condition when, List<Step> steps) {
         }
     }
 
-    /** Checks, and the names that they may use. */
-    public record Expressions(List<Check> checks, Map<String, Place> names) {
-        static final Expressions NONE = new Expressions(List.of(), Map.of());
+    /** Checks, the names that they may use, and the messages that are sent. */
+    public record Expressions(List<Check> checks, Map<String, Place> names, List<LoggedSend> sent) {
+        static final Expressions NONE = new Expressions(List.of(), Map.of(), List.of());
 
-        /** Returns the places of the checks' values and of the names. */
+        /** Returns the places of the checks' values, of the names and of the messages. */
         Stream<Place> places() {
-            return Stream.concat(checks.stream().map(Check::value), names.values().stream());
+            return Stream.of(checks.stream().map(Check::value), names.values().stream(), sent.stream().flatMap(LoggedSend::places))
+                    .flatMap(places -> places);
         }
     }
 }

@@ -64,7 +64,7 @@ final class RuleKeys {
         return text.each(array, here, (value, at) -> value);
     }
 
-    private Condition when(JsonNode json, String here) {
+    Condition when(JsonNode json, String here) {
         return json.has("when") ? condition(json.get("when"), here + "/when") : Condition.ALWAYS;
     }
 
@@ -88,10 +88,11 @@ final class RuleKeys {
         if (json.isTextual()) {
             return List.of(new Rule.Step(when, json.textValue(), false, null, Rule.Expressions.NONE, false, false, false, here));
         }
-        text.object(json, here, "when", "action", "stutter", "arguments", "checks", "let", "others", "optional", "ifEnabled", "upTo");
+        text.object(json, here, "when", "action", "stutter", "arguments", "checks", "let", "sent", "others", "optional", "ifEnabled",
+                "upTo");
         boolean ifEnabled = text.flag(json, here, "ifEnabled");
         boolean stutter = text.flag(json, here, "stutter");
-        if (stutter ? json.has("action") || json.has("arguments") : !json.has("action") && !json.has("checks")
+        if (stutter ? json.has("action") || json.has("arguments") : !json.has("action") && !json.has("checks") && !json.has("sent")
                 && !text.flag(json, here, "optional")) {
             throw text.error(here, stutter ? "a stuttering step with an action or arguments" : "a step that says nothing",
                     "\"action\", \"stutter\":true, \"optional\":true or \"checks\"",
@@ -120,7 +121,7 @@ final class RuleKeys {
         return places;
     }
 
-    /** Reads the keys {@code checks} and {@code let} of an object. */
+    /** Reads the keys {@code checks}, {@code let} and {@code sent} of an object. */
     Rule.Expressions expressions(JsonNode json, String here) {
         Map<String, Place> names = new LinkedHashMap<>();
         for (Map.Entry<String, JsonNode> e : text.entries(json.path("let"), here + "/let", "an object that maps names to pointers")) {
@@ -130,7 +131,8 @@ final class RuleKeys {
             text.hasNames = true;
             names.put(e.getKey(), text.place(e.getValue(), here + "/let/" + e.getKey(), ValueType.Any.ANY));
         }
-        return new Rule.Expressions(text.each(json.path("checks"), here + "/checks", this::check), names);
+        return new Rule.Expressions(text.each(json.path("checks"), here + "/checks", this::check), names,
+                text.each(json.path("sent"), here + "/sent", (send, at) -> LoggedSend.of(send, at, text, this)));
     }
 
     private Rule.Check check(JsonNode json, String here) {

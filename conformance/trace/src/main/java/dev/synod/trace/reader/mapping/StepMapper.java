@@ -2,6 +2,7 @@ package dev.synod.trace.reader.mapping;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.EventDetails;
+import dev.synod.trace.SentMessage;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.mapping.Rule.Check;
@@ -45,7 +46,7 @@ final class StepMapper {
     }
 
     /** Returns a partial value with one more entry, at a path of fields and indices separated by dots. */
-    private static Value with(@Nullable Value known, String path, Value value) {
+    static Value with(@Nullable Value known, String path, Value value) {
         int dot = path.indexOf('.');
         String first = dot < 0 ? path : path.substring(0, dot);
         Value key = first.matches("\\d{1,9}") ? Value.of(Long.parseLong(first)) : Value.of(first);
@@ -62,7 +63,7 @@ final class StepMapper {
      */
     EventDetails details(Step step, boolean first, boolean last, JsonNode json, long line) {
         if (keys.expressions.checks().isEmpty() && keys.time == null && step.expressions().checks().isEmpty() && !step.stutter()
-                && !step.optional() && !step.othersOpen()) {
+                && !step.optional() && !step.othersOpen() && keys.networks.isEmpty()) {
             return EventDetails.NONE;
         }
         List<EventDetails.Check> checks = new ArrayList<>();
@@ -75,9 +76,12 @@ final class StepMapper {
                 add(check, step, json, line, checks, bindings);
             }
         }
+        List<SentMessage> sent = new ArrayList<>();
+        step.expressions().sent().forEach(send -> sent.addAll(send.in(json, line, this)));
+        keys.expressions.sent().forEach(send -> sent.addAll(send.in(json, line, this)));
         try {
             return new EventDetails(checks, bindings, step.othersOpen(), step.stutter(), keys.time == null ? null : keys.time.of(json),
-                    step.optional(), step.ifEnabled());
+                    step.optional(), step.ifEnabled()).withSent(sent);
         } catch (Mismatch e) {
             throw new TraceFormatException(trace, line, 0, e.found(), e.expected(), "Correct the mapping's \"time\"");
         }
@@ -104,7 +108,7 @@ final class StepMapper {
         checks.add(new EventDetails.Check(check.expression(), expected, check.before()));
     }
 
-    private @Nullable Value value(Place place, JsonNode json, long line, String kind, String name) {
+    @Nullable Value value(Place place, JsonNode json, long line, String kind, String name) {
         JsonNode found = place.in(json);
         if (place.optional() && found.isNull() && keys.nullConstant == null && !(place.type() instanceof ValueType.Adapted)) {
             return null;

@@ -1,10 +1,14 @@
 package dev.synod.trace.reader.syntax;
 
+import dev.synod.trace.EventDetails;
 import dev.synod.trace.PlainValues;
+import dev.synod.trace.SentMessage;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceWriter;
 import dev.synod.trace.Value;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -18,10 +22,12 @@ public final class PlainEvents extends PlainValues {
     private static final byte[] ACTION = ascii(",\"action\":");
     private static final byte[] ARGS = ascii(",\"args\":");
     private static final byte[] STATE = ascii(",\"state\":");
+    private static final byte[] SENT = ascii(",\"sent\":[");
     private static final byte[] START = ascii("{\"n\":");
 
     private final NameLists nodes = new NameLists(name -> true);
     private final NameLists arguments = new NameLists(name -> true);
+    private final NameLists sentKeys = new NameLists(name -> true);
     private final NameLists variables;
     private final String[] names = new String[64];
     private final long[] counts = new long[64];
@@ -71,11 +77,25 @@ public final class PlainEvents extends PlainValues {
         if (skip(STATE)) {
             state = fields(variables);
         }
+        EventDetails details = skip(SENT) ? EventDetails.NONE.withSent(restOfSent()) : EventDetails.NONE;
         expect('}');
         if (!atEnd()) {
             throw NotPlain.INSTANCE;
         }
-        return new TraceEvent(n, node, clock, action, args, state);
+        return new TraceEvent(n, node, clock, action, args, state, details);
+    }
+
+    private List<SentMessage> restOfSent() {
+        List<Value> entries = new ArrayList<>(2);
+        do {
+            entries.add(new Value.Rec(fields(sentKeys)));
+        } while (skip(','));
+        expect(']');
+        try {
+            return SentMessage.fromValue(new Value.Tup(entries));
+        } catch (IllegalArgumentException e) {
+            throw NotPlain.INSTANCE;
+        }
     }
 
     private Map<String, Long> clock() {

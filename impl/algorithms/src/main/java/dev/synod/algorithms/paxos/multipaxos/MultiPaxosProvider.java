@@ -34,6 +34,12 @@ public class MultiPaxosProvider implements AlgorithmProvider<Replica, Message> {
     }
 
     @Override
+    public Optional<String> addressees() {
+        return Optional.of("CASE m.type \\in {\"Promise\", \"Accepted\", \"Nack\"} -> Owner(m.bal)"
+                + " [] m.type \\in {\"Ask\", \"InstallSnapshot\"} -> m.to [] OTHER -> Node");
+    }
+
+    @Override
     public List<Option> options() {
         return List.of(
                 new Option("clients", "3", "how many clients the leader simulates; with 0 it proposes nothing by itself"),

@@ -35,6 +35,12 @@ public class PaxosProvider implements AlgorithmProvider<Member, Message> {
     }
 
     @Override
+    public Optional<String> addressees() {
+        return Optional.of("CASE m.type \\in {\"Promise\", \"Nack\"} -> (CHOOSE p \\in Proposer : Id[p] = m.n % Span)"
+                + " [] m.type \\in {\"Prepare\", \"Accept\"} -> Acceptor [] m.type = \"Query\" -> Node [] OTHER -> Learner");
+    }
+
+    @Override
     public List<Option> options() {
         return List.of(
                 new Option("values", "red,green,blue",

@@ -43,6 +43,12 @@ public class SynodProvider implements AlgorithmProvider<Priest, Message> {
     }
 
     @Override
+    public Optional<String> addressees() {
+        return Optional.of("CASE m.type \\in {\"LastVote\", \"Voted\"} -> Owner(m.bal)"
+                + " [] m.type = \"BeginBallot\" -> m.to [] OTHER -> Priest");
+    }
+
+    @Override
     public List<NodeId> nodes(int count) {
         return NodeId.numbered("p", count);
     }

@@ -1,0 +1,212 @@
+package dev.synod.replay.engine.messages;
+
+import dev.synod.engine.State;
+import dev.synod.engine.Variable;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.Value;
+import dev.synod.replay.engine.specification.LoadedSpecification;
+import dev.synod.replay.engine.values.Encoding;
+import dev.synod.replay.source.SpecException;
+import dev.synod.trace.SentMessage;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceHeader;
+import dev.synod.trace.TraceNetwork;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the messages of the events of one trace against the networks that its header names. */
+@NullMarked
+public final class SendCheck {
+    private final LoadedSpecification specification;
+    private final List<Named> named = new ArrayList<>();
+    private final Set<String> notes = new LinkedHashSet<>();
+    private final boolean headerHasNetwork;
+    /** Null until the first state is known. */
+    private @Nullable List<Network> networks;
+    private boolean drops;
+    /** An event is compared with many steps in a row, so its messages are decoded once. */
+    private @Nullable TraceEvent decodedEvent;
+    private List<Send> decoded = List.of();
+    private @Nullable TraceEvent refused;
+
+    /** A network of the header, with the variable or expression that it stands for. */
+    private record Named(TraceNetwork declared, String expression) {
+    }
+
+    /** Creates the check for a trace, which does nothing if the header names no network. */
+    public SendCheck(LoadedSpecification specification, TraceHeader header) {
+        this.specification = specification;
+        headerHasNetwork = !header.networks().isEmpty();
+        for (TraceNetwork network : header.networks()) {
+            if (network.expression().isPresent()) {
+                named.add(new Named(network, network.expression().get()));
+                continue;
+            }
+            List<String> rest = new ArrayList<>(specification.variables().keySet());
+            rest.removeAll(header.observed());
+            rest.removeAll(header.shared());
+            rest.removeAll(network.excluded());
+            if (rest.size() == 1) {
+                named.add(new Named(network, rest.get(0)));
+            } else {
+                notes.add("the sent messages are not checked, because " + (rest.isEmpty() ? "no variable is left to be the network"
+                        : "any of " + String.join(", ", rest) + " may be the network. If some are history variables, name them "
+                                + "in the provider's history()"));
+            }
+        }
+    }
+
+    /**
+     * Finds the channels in an initial state, unless that has been done.
+     *
+     * @throws SpecException if the header names a network that the specification does not have
+     */
+    public void begin(State initial) {
+        if (networks != null) {
+            return;
+        }
+        List<Network> found = new ArrayList<>();
+        for (Named one : named) {
+            try {
+                found.add(new Network(specification, one.declared(), one.expression(), initial));
+            } catch (SpecException | EvalException e) {
+                if (one.declared().expression().isPresent()) {
+                    throw e;
+                }
+                // The runtime has guessed this network, and the user may validate its trace against a specification of another form.
+                notes.add("the sent messages are not checked, because " + e.getMessage());
+            }
+        }
+        drops = found.stream().anyMatch(network -> network.declared().drops());
+        networks = found;
+    }
+
+    /** Returns whether messages are checked. */
+    public boolean isOn() {
+        return networks == null ? !named.isEmpty() : !networks.isEmpty();
+    }
+
+    /** Returns the networks; none before {@link #begin}. */
+    public List<Network> networks() {
+        return networks == null ? List.of() : networks;
+    }
+
+    /** Returns the variable or expression of each network. */
+    public List<String> expressions() {
+        return named.stream().map(Named::expression).toList();
+    }
+
+    /** Returns the messages that an event would have to log for a step, with the addressees that its channels name. */
+    public List<SentMessage> required(Value sender, State from, State to) {
+        Encoding encoding = new Encoding(specification.values());
+        List<SentMessage> required = new ArrayList<>();
+        for (Channel channel : channels(from, to, false)) {
+            List<Value> receivers = channel.network().receivers(channel.path(), sender);
+            for (Value message : channel.added(channel.kind(false))) {
+                required.add(new SentMessage(receivers.size() == 1 ? List.of(encoding.of(receivers.get(0))) : List.of(),
+                        encoding.of(message)));
+            }
+        }
+        return required;
+    }
+
+    /** Returns whether a variable is a network, or one is computed from it. */
+    public boolean covers(String variable) {
+        return networks().stream().anyMatch(network -> network.reads(variable));
+    }
+
+    /** Returns the variables that are networks; null if some network is computed, so that nothing is known of its changes. */
+    public @Nullable List<Variable> variables() {
+        List<Variable> variables = new ArrayList<>();
+        for (Named one : named) {
+            Variable variable = specification.variables().get(one.expression());
+            if (variable == null || one.declared().view().isPresent()) {
+                return null;
+            }
+            variables.add(variable);
+        }
+        return variables;
+    }
+
+    /** Notes what an event logs that cannot be checked. */
+    public void note(TraceEvent event) {
+        if (!headerHasNetwork && !event.sent().isEmpty()) {
+            notes.add("the sent messages are not checked, because the header names no network. To check them, name the "
+                    + "specification's variable: \"network\" in the header, or network(variable) with Tracer");
+        } else if (lacksAddressees() && event.sent().stream().anyMatch(sent -> !sent.to().isEmpty())) {
+            notes.add("the addressees of the sent messages are not checked. To check them, say whom a message m is for: "
+                    + "\"network\":{\"is\":...,\"to\":\"m.dest\"}, or network(variable, \"m.dest\") with Tracer");
+        }
+    }
+
+    /** Only a network that the user has named counts: the runtime always logs addressees, whether or not they can be checked. */
+    private boolean lacksAddressees() {
+        for (Network network : networks()) {
+            if (network.hasAddressees() || network.declared().expression().isEmpty()) {
+                return false;
+            }
+        }
+        return isOn();
+    }
+
+    /** Returns warnings about what was logged and is not checked. */
+    public List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    /** Returns how the messages of an event differ from those of a step; null if they agree or are not checked. */
+    public @Nullable Mismatch mismatch(TraceEvent event, Value sender, State from, State to) {
+        if (!isOn()) {
+            return null;
+        }
+        List<Send> logged = sends(event);
+        List<Channel> changed = channels(from, to, false);
+        if (logged.isEmpty() && changed.isEmpty()) {
+            return null;
+        }
+        Supplier<List<Channel>> all = () -> channels(from, to, true);
+        boolean interrupted = event.details().interrupted();
+        Mismatch mismatch = new Matching(sender, logged, changed, false).mismatch(all, drops, interrupted);
+        // Integer messages make some values both a sequence and a bag. Either reading may explain the event.
+        if (mismatch == null || new Matching(sender, logged, changed, true).mismatch(all, drops, interrupted) == null) {
+            return null;
+        }
+        refused = event;
+        return mismatch;
+    }
+
+    /** Returns whether the last step that was refused for its messages was one of this event. */
+    @SuppressWarnings("ReferenceEquality")
+    public boolean hasRefused(TraceEvent event) {
+        return refused == event;
+    }
+
+    private List<Channel> channels(State from, State to, boolean all) {
+        List<Channel> channels = new ArrayList<>();
+        networks().forEach(network -> channels.addAll(network.channels(from, to, all)));
+        return channels;
+    }
+
+    /** Returns the messages of an event, one for each addressee. */
+    @SuppressWarnings("ReferenceEquality")
+    List<Send> sends(TraceEvent event) {
+        if (event != decodedEvent) {
+            List<Send> sends = new ArrayList<>();
+            for (SentMessage sent : event.sent()) {
+                Value message = specification.values().pattern(sent.message());
+                if (sent.to().isEmpty()) {
+                    sends.add(new Send(null, message));
+                }
+                sent.to().forEach(node -> sends.add(new Send(specification.values().decode(node), message)));
+            }
+            decoded = sends;
+            decodedEvent = event;
+        }
+        return decoded;
+    }
+}

@@ -1,0 +1,118 @@
+package dev.synod.trace;
+
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Joins the messages of a tracer's wrapped transports to steps: each belongs to the step that its thread began or logged last. */
+@NullMarked
+final class Transports {
+    private static final String SEND = "that sends a message";
+
+    /** The tracer's one trace; null if it is on demand. */
+    private final @Nullable TraceLog only;
+    private final @Nullable OnDemand onDemand;
+    @SuppressWarnings("ThreadLocalUsage") // Each tracer has its own steps.
+    private final ThreadLocal<@Nullable Outbox> current = new ThreadLocal<>();
+    private volatile boolean anyWrapped;
+
+    Transports(@Nullable TraceLog only, @Nullable OnDemand onDemand) {
+        this.only = only;
+        this.onDemand = onDemand;
+    }
+
+    /** Notes that a transport was wrapped. From now on, steps have outboxes. */
+    void wrapped() {
+        anyWrapped = true;
+    }
+
+    /** Returns the outbox of a step that the calling thread begins; null if no transport can send for it. */
+    @Nullable Outbox begin(TraceLog trace, String action) {
+        if (!anyWrapped) {
+            return null;
+        }
+        Outbox outbox = new Outbox(trace, action);
+        makeCurrent(outbox);
+        return outbox;
+    }
+
+    /** Lets the calling thread's next messages go to an outbox. */
+    void makeCurrent(Outbox outbox) {
+        Outbox before = current.get();
+        outbox.use();
+        current.set(outbox);
+        if (before != null) {
+            before.release();
+        }
+    }
+
+    /**
+     * Logs a message, and then sends it.
+     *
+     * @param to the addressee, as a list of one; empty if it is not known
+     */
+    void send(List<?> to, @Nullable Object message, Runnable transport) {
+        Outbox outbox = current.get();
+        TraceLog trace = outbox == null ? null : outbox.trace();
+        if (outbox == null || trace == null || only == null && !trace.isOpen()) {
+            refuseWithoutStep(message);
+            transport.run();
+            return;
+        }
+        log(trace, outbox, to, message);
+        // A transport may deliver at once, on this thread. The receiver's steps must not take the sender's next messages.
+        outbox.use();
+        try {
+            transport.run();
+        } finally {
+            makeCurrent(outbox);
+            outbox.release();
+        }
+    }
+
+    private void log(TraceLog trace, Outbox outbox, List<?> to, @Nullable Object message) {
+        SentMessage sent;
+        try {
+            sent = trace.message(to, message);
+        } catch (RuntimeException e) {
+            refuse(trace, outbox.action + " was refused, its message: " + e.getMessage(), e);
+            return;
+        }
+        if (!outbox.add(sent)) {
+            String why = outbox.action + " had been written or discarded when its thread sent " + sent.message()
+                    + ". Log a step for the message, or send it before log()";
+            refuse(trace, why, trace.watch.late(new IllegalStateException("The step " + why + ".")));
+        }
+    }
+
+    private void refuseWithoutStep(@Nullable Object message) {
+        TraceLog trace = only != null ? only : Objects.requireNonNull(onDemand).begin(SEND);
+        if (trace == null) {
+            return;
+        } else if (only == null) {
+            trace.end(SEND);
+        }
+        String why = "is missing for the message " + message + ", whose thread has begun none. Call step() before sending; if another "
+                + "thread does the sending, wrap the queue to that thread";
+        refuse(trace, why, new IllegalStateException("A step " + why + "."));
+    }
+
+    /** A tracer on demand never throws, and stops its trace instead. */
+    private void refuse(TraceLog trace, String why, RuntimeException error) {
+        if (only == null) {
+            trace.stop(why);
+            return;
+        }
+        trace.refuse(why);
+        throw error;
+    }
+
+    /** Marks the calling thread's last step as interrupted, if it can still get messages. */
+    void interrupt() {
+        Outbox outbox = current.get();
+        if (outbox != null) {
+            outbox.interrupt();
+        }
+    }
+}
