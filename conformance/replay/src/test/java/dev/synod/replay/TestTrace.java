@@ -112,6 +112,17 @@ final class TestTrace {
         return this;
     }
 
+    /** Adds keys to the last event. */
+    TestTrace keys(String json) {
+        String last = events.remove(events.size() - 1);
+        events.add(last.substring(0, last.length() - 1) + "," + json + "}");
+        return this;
+    }
+
+    TestTrace sent(String messages) {
+        return keys("'sent':[" + messages + "]");
+    }
+
     ReplayResult replay() {
         StringBuilder text = new StringBuilder("{'format':'synod-trace/1','spec':'test'");
         if (headerParts.stream().noneMatch(p -> p.startsWith("'constants'"))) {

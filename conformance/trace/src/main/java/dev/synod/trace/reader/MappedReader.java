@@ -19,15 +19,14 @@ import dev.synod.trace.reader.syntax.LogRecords;
 import dev.synod.trace.reader.syntax.Mismatch;
 import dev.synod.trace.reader.syntax.Records;
 import java.io.InputStream;
-import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.stream.Stream;
 
 /**
- * Reads a log that another program wrote, as a mapping says. Of a log with one record a line it holds one line in memory.
+ * Reads a log that another program wrote, as a mapping says. Of a log with one record a line it holds one line in memory, unless
+ * messages have lines of their own.
  */
 public final class MappedReader extends MappedLog implements TraceSource {
     private final Records records;
@@ -37,7 +36,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
     private final TraceHeader header;
     private final CausalOrder order;
     private final boolean live;
-    private final Queue<TraceEvent> coming = new ArrayDeque<>();
+    private final PendingEvents coming;
     private final SkipWatch skips;
     private final MappingUse use;
     private final SkippedClocks clocks;
@@ -67,6 +66,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
         this.use = new MappingUse(mapping);
         this.clocks = new SkippedClocks(mapping, mapper);
         this.span = new TimeSpan(name, mapping.keys().shuffled);
+        this.coming = new PendingEvents(name, mapping.keys().hasSendLines());
         this.part = part;
         this.live = live;
         this.order = part || mapping.keys().unordered ? null : new CausalOrder(name);
@@ -97,6 +97,10 @@ public final class MappedReader extends MappedLog implements TraceSource {
         if (live && (mapping.keys().unordered || !LogRecords.isStreamed(mapping.keys().syntax))) {
             throw mapping.error(mapping.keys().unordered ? "/order" : "/log", "a log that is read whole", "one that is read line by line",
                     "Replay the file when it is written");
+        }
+        if (live && mapping.keys().hasSendLines()) {
+            throw mapping.error("/rules", "lines that only send, for which their step would have to wait",
+                    "messages in the line of their step", "Replay the file when it is written");
         }
         if (mapping.keys().hasRuns() || mapping.keys().hasLoggedValues()) {
             if (live) {
@@ -158,14 +162,14 @@ public final class MappedReader extends MappedLog implements TraceSource {
 
     @Override
     public TraceEvent next() {
-        while (coming.isEmpty() && !complete && !exhausted) {
+        while (!coming.hasFinished() && !complete && !exhausted) {
             JsonNode json = records.next();
             if (json == null) {
                 exhausted = true;
                 boolean needsEnd = mapping.keys().end != null || mapping.keys().runs != null && mapping.keys().runs.last() != null;
                 complete = endSeen || finished && !records.cutShort() || records.isWhole() && !needsEnd;
             } else {
-                LineErrors.reading(name, line(), json.isTextual() ? () -> text(json.textValue()) : () -> take(json));
+                LineErrors.reading(name, records.line(), json.isTextual() ? () -> text(json.textValue()) : () -> take(json));
             }
         }
         return coming.poll();
@@ -178,15 +182,15 @@ public final class MappedReader extends MappedLog implements TraceSource {
 
     private void text(String text) {
         JsonNode hidden = LogRecords.recordIn(text, mapping.keys().syntax);
-        skips.text(text, hidden, line());
+        skips.text(text, hidden, records.line());
         if (mapping.keys().syntax.multiline() != null) {
-            text.lines().forEach(one -> skips.behindText(LogRecords.recordIn(one, mapping.keys().syntax), line()));
+            text.lines().forEach(one -> skips.behindText(LogRecords.recordIn(one, mapping.keys().syntax), records.line()));
         }
-        clocks.skipped(MissingNode.getInstance(), line());
+        clocks.skipped(MissingNode.getInstance(), records.line());
     }
 
     private void take(JsonNode json) throws Mismatch {
-        long line = line();
+        long line = records.line();
         if (mapping.ends(json)) {
             endSeen = true;
             otherEnds.forEach(end -> skips.ended(end.json(), end.number()));
@@ -214,6 +218,12 @@ public final class MappedReader extends MappedLog implements TraceSource {
         }
         List<TraceEvent> steps = mapper.events(events + 1, json, line, rule);
         TraceEvent last = steps.get(steps.size() - 1);
+        if (rule != null && rule.onlySends()) {
+            use.met(rule, steps, json);
+            clocks.skipped(json, line);
+            coming.addSends(last, line);
+            return;
+        }
         skips.met(last, json);
         use.met(rule, steps, json);
         clocks.met(last);
@@ -224,7 +234,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
             order.check(steps.get(0), line, clocks::count);
         }
         events += steps.size();
-        coming.addAll(steps);
+        steps.forEach(step -> coming.add(step, line));
     }
 
     @Override
@@ -260,7 +270,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
     private void requireEnd() {
         for (JsonNode more = live ? null : records.next(); more != null || records.cutShort(); more = records.next()) {
             if (more == null || !more.isTextual()) {
-                throw new TraceFormatException(name, line(), 0, "another line", "the end of the file after the line that ends the log",
+                throw new TraceFormatException(name, records.line(), 0, "another line", "the end of the file after the line that ends the log",
                         "Correct the mapping's \"end\", or say \"runs\":\"end\" if the file has several runs");
             }
             text(more.textValue());
@@ -296,7 +306,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
 
     @Override
     public long line() {
-        return records.line();
+        return coming.line() > 0 ? coming.line() : records.line();
     }
 
     @Override

@@ -77,7 +77,7 @@ public final class Mapping implements dev.synod.trace.Mapping {
         boolean plain = syntax.isJson() && !syntax.prefixed() && syntax.embedded().isEmpty();
         return List.of("ndjson", "logfmt", "regex", "tla").contains(syntax.log()) && (plain || keys.clock == null) && !keys.unordered
                 && !keys.hasRuns() && !keys.hasLoggedValues() && keys.setup == null && syntax.multiline() == null
-                && !keys.rotated && syntax.encoding() == null && syntax.records() == null
+                && !keys.hasSendLines() && !keys.rotated && syntax.encoding() == null && syntax.records() == null
                 && keys.allRules().allMatch(rule -> rule.steps().size() <= 1 && rule.steps().stream().noneMatch(Rule.Step::optional));
     }
 

@@ -50,6 +50,9 @@ class MappingSchemaTest {
             """, """
             {"format":"synod-mapping/1","pattern":"(?<e>.)","action":"/e","node":"/n","time":"/t","clock":"/c","absent":"any",
              "before":["A"],"variables":{"v":"/v"},"runs":"end","end":{"/e":["z"]}}
+            """, """
+            {"format":"synod-mapping/1","network":["a",{"is":"b","to":"m.d","kind":"bag","depth":1,"drops":true,"view":"network_"}],
+             "sent":[{"each":"/s","to":"/t","m":"/m"}],"rules":[{"sent":[{"when":{"/e":1},"fields":{"type":"/k"}}]}]}
             """);
 
     private Schema schema;

@@ -13,7 +13,13 @@ import dev.synod.runtime.trace.ValueEncoder;
 import dev.synod.runtime.values.NodeId;
 import dev.synod.runtime.values.Sets;
 import dev.synod.runtime.values.Stable;
+import dev.synod.trace.SentMessage;
 import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceHeader;
+import dev.synod.trace.TraceNetwork;
+import dev.synod.trace.Value;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -99,6 +105,32 @@ class LedgerTest {
             assertThat(ledger.lastEvent()).isEqualTo(3);
             assertThat(ledger.lastClock()).isEqualTo(Map.of("p1", 3L));
         }
+    }
+
+    private String exported() {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Ledger.export(folder, TraceHeader.of("s/S").withNetworks(List.of(TraceNetwork.of("msgs"))), "p1", out);
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    private void commitSend(long n) {
+        try (Ledger ledger = Ledger.open(folder, OWNER, Durability.SYNCED, false)) {
+            Book book = ledger.state(keeper.initial(), decoder);
+            ledger.commit(List.of(event(n).withSent(List.of(new SentMessage(List.of(Value.of("p2")), Value.of(7))))), book, book, encoder);
+        }
+    }
+
+    @Test
+    void messagesAreExportedUnlessAnEarlierReleaseRecordedSomeEvents() throws SQLException {
+        written();
+        commitSend(4);
+        assertThat(exported()).contains("\"network\":\"msgs\"", "\"sent\":[{\"to\":[\"p2\"],\"m\":7}]");
+        try (Connection connection = open(); Statement statement = connection.createStatement()) {
+            statement.execute("alter table events drop column sent");
+        }
+        assertThat(exported()).contains("\"events\":4").doesNotContain("network", "sent");
+        commitSend(5);
+        assertThat(exported()).contains("\"events\":5").doesNotContain("network", "sent");
     }
 
     @Test

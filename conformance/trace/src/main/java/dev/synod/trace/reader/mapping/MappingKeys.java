@@ -259,7 +259,20 @@ public final class MappingKeys {
         return Stream.concat(rules.stream(), namedRules.values().stream());
     }
 
+    /** Returns whether some lines only give messages of an earlier step. */
+    public boolean hasSendLines() {
+        return allRules().anyMatch(Rule::onlySends);
+    }
+
     private void checkConsistent(JsonNode root) {
+        if (allRules().anyMatch(rule -> rule.steps().size() > 1 && rule.steps().stream().anyMatch(Rule.Step::onlySends))) {
+            throw text.error("/rules", "messages without a step, among several steps", "messages of a step",
+                    "Move \"sent\" into the step that sends them");
+        }
+        if (hasSendLines() && shuffled) {
+            throw text.error("/rules", "lines that only send, in a log whose lines are shuffled", "lines in the order of each node",
+                    "Log the messages in the line of their step");
+        }
         boolean whole = variables.stream().allMatch(v -> v.loggedAs() == LoggedAs.VALUE);
         if (!before.isEmpty() && (!absentIsUnlogged || !hidden.isEmpty() || !whole)) {
             throw text.error("/before", "values before an action, beside hidden actions, variables that are not given whole, or "

@@ -18,6 +18,11 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record Rule(Condition when, List<Step> steps) {
 
+    /** Returns whether such records are no steps, and only give messages of their node's last step. */
+    public boolean onlySends() {
+        return steps.size() == 1 && steps.get(0).onlySends();
+    }
+
     /**
      * One step of a record.
      *
@@ -31,6 +36,11 @@ public record Rule(Condition when, List<Step> steps) {
     public record Step(Condition when, @Nullable String action, boolean stutter, @Nullable Map<String, Place> arguments,
             Expressions expressions,
             boolean optional, boolean ifEnabled, boolean othersOpen, String here) {
+
+        boolean onlySends() {
+            return action == null && !stutter && !optional && arguments == null && expressions.checks().isEmpty()
+                    && !expressions.sent().isEmpty();
+        }
 
         static Step of(@Nullable String action, boolean stutter) {
             return new Step(Condition.ALWAYS, action, stutter, null, Expressions.NONE, false, false, false, "");

@@ -1,0 +1,200 @@
+package dev.synod.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.replay.minimise.Minimiser;
+import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.result.Verdict;
+import dev.synod.trace.SentMessage;
+import dev.synod.trace.Value;
+import dev.synod.trace.reader.Mapping;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The messages of an event are those that its action adds to the network. */
+@NullMarked
+class SentMessagesTest {
+    private static final Path MODULE = Path.of("src", "test", "resources", "specs", "Channels.tla");
+    private static final String NODES = "{'Node':{'#set':['a','b','c']}}";
+    private static final String ALL = "['pool','bag','fifo','inbox','parts']";
+    private static final String NOTE = "[type |-> \"Note\", k |-> 1]";
+
+    private static TestTrace trace(String network) {
+        return TestTrace.of("Channels").constants(NODES).header("'self':'p','network':" + network);
+    }
+
+    private static TestTrace step(String action, String args, String... sent) {
+        return trace(ALL).event("a", action, args, null).sent(String.join(",", sent));
+    }
+
+    private static String note(int k) {
+        return "{'m':{'type':'Note','k':" + k + "}}";
+    }
+
+    private static String note(String to, int k) {
+        return "{'to':" + to + "," + note(k).substring(1);
+    }
+
+    private static String reason(TestTrace trace) {
+        return trace.diverges().closest().reason();
+    }
+
+    @Test
+    void aSetTakesEachNewMessageAndAnyResend() {
+        step("Post", "{'k':1}", note(1)).event("b", "Post", "{'k':1}", null).event("c", "Post", "{'k':1}", null)
+                .sent(note(1) + "," + note(1)).isOk();
+        assertThat(reason(step("Post", "{'k':1}"))).isEqualTo("the specification sends " + NOTE + ", and the code did not");
+        assertThat(reason(step("Post", "{'k':2}", note(2), note(1)))).isEqualTo("the code sent " + NOTE + ", and the specification does not");
+        assertThat(reason(step("Post", "{'k':1}", note(2)))).startsWith("the field k is 2 in the code and 1 in the specification");
+    }
+
+    @Test
+    void aBagCountsCopies() {
+        step("Put", "{'k':1}", note(1)).event("a", "Put", "{'k':1}", null).sent(note(1)).isOk();
+        assertThat(reason(step("Put", "{'k':1}", note(1)).event("a", "Put", "{'k':1}", null))).endsWith("the code did not");
+        assertThat(reason(step("Put", "{'k':1}", note(1), note(1)))).endsWith("more often than the specification");
+    }
+
+    @Test
+    void aChannelHasAnOrderAndAnAddressee() {
+        step("Two", "{'q':'b'}", note("'b'", 1), note("'b'", 2)).isOk();
+        assertThat(reason(step("Two", "{'q':'b'}", note("'b'", 2), note("'b'", 1)))).endsWith("in the opposite order");
+        assertThat(reason(step("Two", "{'q':'b'}", note("'c'", 1), note("'b'", 2))))
+                .isEqualTo("the code sent " + NOTE + " to \"c\", and the specification sends it to \"b\"");
+        step("Two", "{'q':'a'}", note(1), note(2)).event("a", "Rotate", null, null).sent(note("'a'", 1)).isOk();
+    }
+
+    @Test
+    void aBroadcastReachesEveryAddressee() {
+        step("Tell", "{'k':1}", note("['b','c']", 1)).isOk();
+        assertThat(reason(step("Tell", "{'k':1}", note("'b'", 1)))).endsWith("to \"c\", and the code did not (it sent 1 of 2 messages)");
+        String named = "{'is':'pool','to':'Node'}";
+        trace(named).event("a", "Post", "{'k':1}", null).sent(note("['a','b','c']", 1)).isOk();
+        trace(named).event("a", "Post", "{'k':1}", null).sent(note(1)).isOk();
+        trace(named).event("a", "Post", "{'k':1}", null).sent(note("['a','b']", 1)).diverges();
+    }
+
+    @Test
+    void integersAreMessagesAndFieldsAreNoAddressees() {
+        step("Ask", "{'k':2}", "{'to':'b','m':2}").event("a", "Ask", "{'k':0}", null).sent("{'m':0}").isOk();
+        assertThat(reason(step("Ask", "{'k':0}"))).isEqualTo("the specification sends 0, and the code did not");
+    }
+
+    @Test
+    void messagesDetermineMissingArgumentsAndMayBePartial() {
+        step("Post", null, note(2)).event("a", "Post", "{'k':2}", null).isOk();
+        step("Two", "{'q':'b'}", "{'m':{'#partial':{'k':1}}}", "{'m':{'#partial':{'type':'Note'}}}").isOk();
+        step("Two", "{'q':'b'}", "{'m':{'#partial':{'type':'Note'}}}", "{'m':{'#partial':{'k':0}}}").diverges();
+    }
+
+    @Test
+    void anInterruptedStepMayOmitMessagesAndANetworkThatDropsMayLoseThem() {
+        step("Tell", "{'k':1}", note("'b'", 1)).keys("'interrupted':true").isOk();
+        step("Tell", "{'k':1}", note("'b'", 2)).keys("'interrupted':true").diverges();
+        trace("{'is':'pool','drops':true}").event("a", "Post", "{'k':1}", null).sent(note(1) + "," + note(2)).isOk();
+        trace("{'is':'pool','drops':true}").event("a", "Post", "{'k':1}", null).sent(note(2)).diverges();
+    }
+
+    @Test
+    @Tag("sweep")
+    void aSecondOpinionDoesNotDisputeAWrongMessage() {
+        step("Post", "{'k':1}").with(Replayer::withSecondOpinion).diverges();
+    }
+
+    @Test
+    void whatIsNotCheckedIsSaid() {
+        TestTrace unnamed = TestTrace.of("Channels").constants(NODES).event("a", "Post", "{'p':'a','k':1}", null).sent(note(2));
+        unnamed.isOk();
+        assertThat(unnamed.replay().warnings()).anyMatch(warning -> warning.contains("the header names no network"));
+        assertThat(unnamed.replay().weaknesses()).anyMatch(warning -> warning.contains("never sent goes unnoticed"));
+        assertThat(trace("'pool'").event("a", "Post", "{'k':1}", null).sent(note("'b'", 1)).replay().warnings())
+                .anyMatch(warning -> warning.contains("addressees of the sent messages are not checked"));
+        assertThat(trace("{'allBut':[]}").event("a", "Post", "{'k':1}", null).replay().warnings())
+                .anyMatch(warning -> warning.contains("may be the network"));
+        assertThat(step("Post", "{'k':1}", note(1)).replay().weaknesses()).isEmpty();
+    }
+
+    @Test
+    void aWrongNetworkIsAnErrorOfTheHeader() {
+        assertThat(trace("'pol'").event("a", "Post", "{'k':1}", null).isMalformed()).contains("trace:1", "pol", "The variables are pool");
+        assertThat(trace("'Len(parts.requests)'").event("a", "Post", "{'k':1}", null).isMalformed()).contains("not made of sets");
+        assertThat(step("Post", "{'k':1}", "{'message':1}").isMalformed()).contains("trace:2", "in \"sent\"");
+    }
+
+    @Test
+    void aRecordWithoutItsTypeGetsARemedy() {
+        assertThat(reason(step("Post", "{'k':1}", "{'m':{'k':1}}"))).contains("typed(Message.class)");
+    }
+
+    private static Path file(Path folder, String name, String... events) throws IOException {
+        String header = "{'format':'synod-trace/1','spec':'Channels','constants':" + NODES + ",'self':'p','observed':[],'network':" + ALL + "}\n";
+        return Files.writeString(folder.resolve(name),
+                (header + String.join("\n", events) + "\n{'end':true,'events':" + events.length + "}\n").replace('\'', '"'));
+    }
+
+    private static String post(int n, String node, int k, String sent) {
+        return "{'n':" + n + ",'node':'" + node + "','clock':{'" + node + "':" + n + "},'action':'Post','args':{'k':" + k + "},'sent':["
+                + sent + "]}";
+    }
+
+    @Test
+    void mergingFindsTheOrderInWhichASilentSendIsAResend(@TempDir Path folder) throws IOException {
+        Path silent = file(folder, "a.ndjson", post(1, "a", 1, ""));
+        try (Replayer replayer = Replayer.ofModule(MODULE)) {
+            assertThat(replayer.replayMerged(List.of(silent, file(folder, "b.ndjson", post(1, "b", 1, note(1)))), TraceFormats.OWN).verdict())
+                    .isInstanceOf(Verdict.Ok.class);
+            assertThat(replayer.replayMerged(List.of(silent, file(folder, "b.ndjson", post(1, "b", 2, note(2)))), TraceFormats.OWN).verdict())
+                    .isInstanceOf(Verdict.Diverged.class);
+        }
+    }
+
+    @Test
+    void minimisingKeepsTheNetworkAndTheMessages(@TempDir Path folder) throws IOException {
+        Path trace = file(folder, "run.ndjson", post(1, "a", 0, note(0)), post(2, "a", 1, note(2)));
+        try (Replayer replayer = Replayer.ofModule(MODULE)) {
+            Minimiser.Minimised small = new Minimiser(replayer, Minimiser.Limits.DEFAULT).minimise(trace, replayer.replay(trace)).orElseThrow();
+            assertThat(small.header().networks()).hasSize(5);
+            assertThat(small.events()).singleElement().satisfies(event -> assertThat(event.sent())
+                    .containsExactly(new SentMessage(List.of(), Value.rec(Map.of("type", Value.of("Note"), "k", Value.of(2))))));
+        }
+    }
+
+    private static ReplayResult mapped(Path folder, String keys, String... lines) throws IOException {
+        String mapping = "{'format':'synod-mapping/1','constants':" + NODES + ",'self':'p','network':'inbox','node':'/node','action':'/event',"
+                + "'arguments':{'Tell':{'k':'/k'}}," + keys + "}";
+        Path log = Files.writeString(folder.resolve("app.log"), (String.join("\n", lines) + "\n").replace('\'', '"'));
+        try (Replayer replayer = Replayer.ofModule(MODULE)) {
+            return replayer.replay(log, TraceFormats.of(Mapping.of(mapping.replace('\'', '"').getBytes(StandardCharsets.UTF_8), "m"), Map.of()));
+        }
+    }
+
+    @Test
+    void aMappingReadsTheMessagesInTheLineOfAStep(@TempDir Path folder) throws IOException {
+        String keys = "'sent':[{'each':'/out','to':'/peer','fields':{'k':'/n'}}]";
+        String line = "{'node':'a','event':'Tell','k':1,'out':[{'peer':'b','n':1},{'peer':'c','n':%d}]}";
+        assertThat(mapped(folder, keys, line.formatted(1)).verdict()).isInstanceOf(Verdict.Ok.class);
+        assertThat(mapped(folder, keys, line.formatted(2)).verdict()).isInstanceOf(Verdict.Diverged.class);
+    }
+
+    @Test
+    void aMappingJoinsLinesThatOnlySendToTheLastStepOfTheirNode(@TempDir Path folder) throws IOException {
+        String keys = "'rules':[{'when':{'/event':'send'},'sent':[{'to':'/to','m':'/m'}]}]";
+        String step = "{'node':'%s','event':'Tell','k':%d}";
+        String send = "{'node':'%s','event':'send','to':%s,'m':{'type':'Note','k':%d}}";
+        ReplayResult whole = mapped(folder, keys, step.formatted("a", 1), send.formatted("a", "'b'", 1), step.formatted("b", 2),
+                send.formatted("a", "'c'", 1), send.formatted("b", "['a','c']", 2));
+        assertThat(whole.verdict()).isInstanceOf(Verdict.Ok.class);
+        assertThat(whole.events()).isEqualTo(2);
+        assertThat(mapped(folder, keys, step.formatted("a", 1), send.formatted("a", "['b','c']", 1), step.formatted("b", 2),
+                send.formatted("b", "'a'", 2)).verdict()).isInstanceOfSatisfying(Verdict.Diverged.class,
+                        diverged -> assertThat(diverged.divergence().line()).isEqualTo(3));
+    }
+}

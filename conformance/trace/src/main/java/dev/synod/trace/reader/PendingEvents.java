@@ -1,0 +1,88 @@
+package dev.synod.trace.reader;
+
+import dev.synod.trace.SentMessage;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.Value;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The events of a mapped log that were read and not yet passed on. If messages have lines of their own, an event waits here for them
+ * until its node takes another step.
+ */
+@NullMarked
+final class PendingEvents {
+    private final String trace;
+    private final boolean waitsForSends;
+    private final Queue<Pending> queue = new ArrayDeque<>();
+    private final Map<String, Pending> lastOfNode = new HashMap<>();
+    private long line;
+
+    private static final class Pending {
+        private final long line;
+        private TraceEvent event;
+        private boolean isLastOfNode;
+
+        Pending(TraceEvent event, long line) {
+            this.event = event;
+            this.line = line;
+        }
+    }
+
+    PendingEvents(String trace, boolean waitsForSends) {
+        this.trace = trace;
+        this.waitsForSends = waitsForSends;
+    }
+
+    void add(TraceEvent event, long at) {
+        Pending pending = new Pending(event, at);
+        queue.add(pending);
+        // A line that only reports the state, between a step and its messages, does not take them.
+        if (waitsForSends && !event.details().stutter()) {
+            pending.isLastOfNode = true;
+            Pending before = lastOfNode.put(event.node(), pending);
+            if (before != null) {
+                before.isLastOfNode = false;
+            }
+        }
+    }
+
+    /** Adds the messages of a line that only sends to the last step of its node. */
+    void addSends(TraceEvent sends, long at) {
+        Pending step = lastOfNode.get(sends.node());
+        if (step == null) {
+            throw new TraceFormatException(trace, at, 0, "a message of " + sends.node() + " before its first step",
+                    "the line of the step that sends it first", "Log a step before its messages, or make this line a step");
+        } else if (!sends.details().checks().isEmpty()
+                || sends.state().values().stream().anyMatch(value -> value != Value.UNLOGGED)) {
+            throw new TraceFormatException(trace, at, 0, "variables or checks in a line that only sends", "only messages",
+                    "Restrict them to the lines of steps, with \"actions\" or \"when\"");
+        }
+        List<SentMessage> all = new ArrayList<>(step.event.sent());
+        all.addAll(sends.sent());
+        step.event = step.event.withSent(all);
+    }
+
+    /** Returns whether the first event can get no further messages. */
+    boolean hasFinished() {
+        return !queue.isEmpty() && !queue.element().isLastOfNode;
+    }
+
+    @Nullable TraceEvent poll() {
+        Pending first = queue.poll();
+        line = first == null ? 0 : first.line;
+        return first == null ? null : first.event;
+    }
+
+    /** Returns the line of the event that was polled last; 0 if there was none. */
+    long line() {
+        return line;
+    }
+}
