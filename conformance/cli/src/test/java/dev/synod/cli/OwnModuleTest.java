@@ -61,7 +61,8 @@ class OwnModuleTest {
         Path project = make(MODULES.resolve("Lease.tla"));
         Path java = project.resolve("src/main/java/org/example/lease/LeaseTrace.java");
         assertThat(java).content().contains("Tracer.Step giveBack(Object c)", "record Back(String kind, Object from, Object term)",
-                ".observe(\"mine\", \"waiting\")", ".share(\"owner\", \"term\")", ".nullIs(\"NOBODY\")", "Not logged: inbox.");
+                ".observe(\"mine\", \"waiting\")", ".share(\"owner\", \"term\")", ".nullIs(\"NOBODY\")", ".network(\"inbox\")",
+                "return tracer.sending");
         assertThat(project.resolve("specs/lease/MCLease.cfg")).exists();
 
         project = make(MODULES.resolve("token_ring.tla"));
@@ -82,8 +83,8 @@ class OwnModuleTest {
         assertThat(synod(0, "replay", folder.resolve("commit/traces/example-1.ndjson").toString(),
                 folder.resolve("commit/traces/example-2.ndjson").toString(), "--specs", folder.resolve("commit/specs").toString(), "--coverage"))
                 .contains("2 traces: 2 ok", "7 of 7 coverage points")
-                // What is under way belongs to no node that could log it.
-                .contains("it does not log msgs,").doesNotContain("it does not record");
+                .doesNotContain("it does not log", "it does not record");
+        assertThat(folder.resolve("commit/traces/example-1.ndjson")).content().contains("\"network\":\"msgs\"", "\"sent\":[");
     }
 
     /** Windows ends lines with two characters: in modules, configurations, mappings, traces and other logs. */

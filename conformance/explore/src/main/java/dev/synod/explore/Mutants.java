@@ -1,8 +1,10 @@
 package dev.synod.explore;
 
 import dev.synod.replay.Replayer;
+import dev.synod.replay.engine.explanation.Explainer;
 import dev.synod.replay.result.Attempt;
 import dev.synod.replay.result.Divergence;
+import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.MachineAction;
@@ -11,6 +13,12 @@ import dev.synod.runtime.MutantProvider;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.system.SmallModel;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceHeader;
+import dev.synod.trace.reader.ForwardingTrace;
+import dev.synod.trace.reader.TraceReader;
+import dev.synod.trace.reader.TraceSource;
+import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -89,7 +97,7 @@ public final class Mutants {
                     + ", under " + mutant.faults());
         }
         return new Outcome(mutant, rejected, rejected.stream()
-                .map(failure -> wrongReason(mutant, failure))
+                .map(failure -> wrongReason(mutant, failure, replayer))
                 .filter(reason -> reason != null)
                 .findFirst()
                 .orElse(null));
@@ -125,6 +133,32 @@ public final class Mutants {
         List<? extends MachineAction<?>> actions = Simulation.of(mutant.algorithm()).ensemble().actions();
         return actions.stream().anyMatch(a -> a.name().equals(mutant.action()))
                 && actions.stream().anyMatch(a -> a.name().equals(action) && a.receives());
+    }
+
+    /**
+     * A wrong message is rejected at its sender, before the guard or effect that a mutant names. That reason is then looked for in the
+     * same trace without the check of its messages. If only the messages show the mutant, they must be those of its own action.
+     */
+    private static String wrongReason(Mutant mutant, Conformance.Failure failure, Replayer replayer) {
+        if (!(failure.result().verdict() instanceof Verdict.Diverged diverged)
+                || !diverged.divergence().closest().conjunct().equals(Explainer.MESSAGES)) {
+            return wrongReason(mutant, failure);
+        }
+        ReplayResult unchecked;
+        try (TraceSource trace = new ForwardingTrace(TraceReader.of(new ByteArrayInputStream(failure.trace()), failure.result().trace())) {
+            @Override
+            public TraceHeader header() {
+                return super.header().withNetworks(List.of());
+            }
+        }) {
+            unchecked = replayer.replay(trace);
+        }
+        if (unchecked.verdict() instanceof Verdict.Diverged) {
+            return wrongReason(mutant, new Conformance.Failure(failure.schedule(), unchecked, failure.trace()));
+        }
+        TraceEvent sender = diverged.divergence().event();
+        return mutant.action().equals(sender.action()) ? null : "with seed " + failure.schedule().seed()
+                + " it is rejected for the messages of " + sender.describe() + ", expected at " + mutant.action();
     }
 
     private static String wrongReason(Mutant mutant, Conformance.Failure failure) {

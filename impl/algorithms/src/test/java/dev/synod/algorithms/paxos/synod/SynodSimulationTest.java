@@ -107,7 +107,7 @@ class SynodSimulationTest {
         String text = new String(once, StandardCharsets.UTF_8).replace(",\"ended\":\"steps\"}", "}");
         byte[] events = text.substring(text.indexOf('\n') + 1).getBytes(StandardCharsets.UTF_8);
         byte[] digest = MessageDigest.getInstance("SHA-256").digest(events);
-        assertThat(HexFormat.of().formatHex(digest, 0, 8)).isEqualTo("4cdaf3eb8ff1bb2f");
+        assertThat(HexFormat.of().formatHex(digest, 0, 8)).isEqualTo("ea33da1d9bcfede4");
     }
 
     @Test
