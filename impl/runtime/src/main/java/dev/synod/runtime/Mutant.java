@@ -30,7 +30,7 @@ public record Mutant(
         GUARD,
         /** It led to another state than the action's. */
         EFFECT,
-        /** It sent another message than the action's, which only its receipt shows: nobody sent what is received. */
+        /** It sent another message than the action's, which shows at its step and again at the receipt: nobody sent what is received. */
         MESSAGE
     }
 
