@@ -37,11 +37,14 @@ class SeededSendsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"synod", "paxos", "multi-paxos", "singhal", "chandy-lamport", "flood-set", "CAUSAL", "DEFERRING"})
+    @ValueSource(strings = {"synod", "paxos", "multi-paxos", "singhal", "chandy-lamport", "flood-set", "CAUSAL",
+            "DEFERRING"})
     void theSenderIsBlamed(String nameOrNetwork) {
         AlgorithmProvider<?, ?> algorithm = Algorithms.all().stream()
-                .filter(one -> one.name().equals(nameOrNetwork) || one.network().name().equals(nameOrNetwork)).findFirst().orElseThrow();
-        TraceEvent first = SpecTrace.read(run(algorithm)).events().stream().filter(event -> !event.sent().isEmpty()).findFirst().orElseThrow();
+                .filter(one -> one.name().equals(nameOrNetwork) || one.network().name().equals(nameOrNetwork))
+                .findFirst().orElseThrow();
+        TraceEvent first = SpecTrace.read(run(algorithm)).events().stream().filter(event -> !event.sent().isEmpty())
+                .findFirst().orElseThrow();
         Value type = Objects.requireNonNull(((Value.Rec) first.sent().get(0).message()).fields().get("type"));
         try (Replayer replayer = Replayer.of(SpecFolders.near(Path.of("")))) {
             ReplayResult correct = replayer.replay(run(algorithm));

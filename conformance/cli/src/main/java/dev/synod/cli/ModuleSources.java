@@ -131,7 +131,8 @@ final class ModuleSources {
 
     /** Returns whether the specification's channels name the addressees of messages. */
     private boolean isAddressed() {
-        return tour.behaviours().stream().flatMap(List::stream).flatMap(event -> event.sent().stream()).anyMatch(sent -> !sent.to().isEmpty());
+        return tour.behaviours().stream().flatMap(List::stream).flatMap(event -> event.sent().stream())
+                .anyMatch(sent -> !sent.to().isEmpty());
     }
 
     private String transport() {
@@ -140,7 +141,8 @@ final class ModuleSources {
 
     private String unlogged() {
         List<String> others = tour.unlogged().stream().filter(variable -> !networks().contains(variable)).toList();
-        return (networks().isEmpty() ? "" : "\n * <p>Send each message through {@link #sending}, after its step. The replay compares the messages"
+        return (networks().isEmpty() ? ""
+                : "\n * <p>Send each message through {@link #sending}, after its step. The replay compares the messages"
                 + "\n * with those that the action adds to " + String.join(", ", networks()) + ".\n *")
                 + (others.isEmpty() ? "" : "\n * <p>Not logged, and so not checked: " + String.join(", ", others) + ".\n *");
     }

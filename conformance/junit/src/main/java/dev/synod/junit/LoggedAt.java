@@ -27,7 +27,8 @@ final class LoggedAt {
         }
         List<String> lines = new ArrayList<>(diagnostic.lines().toList());
         // An IDE makes a link of each frame that is written as in a stack trace.
-        lines.add(1, "  code      " + site.get().stream().map(LoggedAt::text).collect(Collectors.joining(", called from ")));
+        lines.add(1, "  code      "
+                + site.get().stream().map(LoggedAt::text).collect(Collectors.joining(", called from ")));
         return String.join(System.lineSeparator(), lines);
     }
 
@@ -41,6 +42,7 @@ final class LoggedAt {
     }
 
     private static String text(StackTraceElement frame) {
-        return frame.getClassName() + "." + frame.getMethodName() + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")";
+        return frame.getClassName() + "." + frame.getMethodName() + "(" + frame.getFileName() + ":"
+                + frame.getLineNumber() + ")";
     }
 }

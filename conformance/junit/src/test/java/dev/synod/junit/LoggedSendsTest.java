@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 @Tag("sweep")
 class LoggedSendsTest {
     private static final String MODULE = "src/test/resources/Notices.tla";
-    private static final Tracer.Description TRACE = Tracer.of("Notices").constant("Node", Set.of("a", "b")).nullIs("None").share("seen");
+    private static final Tracer.Description TRACE = Tracer.of("Notices").constant("Node", Set.of("a", "b"))
+            .nullIs("None").share("seen");
 
     private record Notice(String dest) {
     }
@@ -78,7 +79,8 @@ class LoggedSendsTest {
     @Test
     void anUnsentMessageFailsAtTheLineThatLoggedItsStep() {
         assertThat(failure(OneNodeIsNotTold.class)).contains("to \"b\", and the code did not (it sent 1 of 2 messages)")
-                .containsPattern("code +\\S+LoggedSendsTest.announce\\(LoggedSendsTest.java:\\d+\\), called from \\S+OneNodeIsNotTold.runs");
+                .containsPattern("code +\\S+LoggedSendsTest.announce\\(LoggedSendsTest.java:\\d+\\), called "
+                        + "from \\S+OneNodeIsNotTold.runs");
     }
 
     @Test

@@ -48,7 +48,9 @@ final class ExampleSends {
         return networks;
     }
 
-    /** Returns the messages of a step, given the values before it and the new values of the variables that it changes. */
+    /**
+     * Returns the messages of a step, given the values before it and the new values of the variables that it changes.
+     */
     List<SentMessage> of(String node, Map<String, Value> before, Map<String, Value> changed) {
         Map<String, Value> after = new HashMap<>(before);
         after.putAll(changed);

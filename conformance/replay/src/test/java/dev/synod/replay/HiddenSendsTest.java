@@ -42,7 +42,10 @@ class HiddenSendsTest {
     private record Event(String node, String action, int k, int sent) {
     }
 
-    /** Returns the number of the first event that no behaviour explains, or 0. A set of messages is the bits of a number. */
+    /**
+     * Returns the number of the first event that no behaviour explains, or 0. A set of messages is the bits of a
+     * number.
+     */
     private static int bruteForce(List<Event> events, List<String> hidden) {
         Set<Integer> states = Set.of(0);
         for (int n = 0; n < events.size(); n++) {
@@ -75,16 +78,20 @@ class HiddenSendsTest {
             String action = List.of("Say", "Say", "Say", "Take", "Idle").get(random.nextInt(5));
             int k = random.nextInt(MESSAGES);
             int sent = action.equals("Say") && random.nextInt(4) > 0 ? 1 << k : 0;
-            events.add(new Event(random.nextBoolean() ? "a" : "b", action, k, random.nextInt(6) > 0 ? sent : 1 << random.nextInt(MESSAGES)));
+            events.add(new Event(random.nextBoolean() ? "a" : "b", action, k, random.nextInt(6) > 0 ? sent
+                    : 1 << random.nextInt(MESSAGES)));
         }
         return events;
     }
 
     private static Verdict verdict(Path folder, List<Event> events, List<String> hidden, ReplayLimits limits) {
-        TestTrace trace = TestTrace.of(folder, GOSSIP).header("'self':'p','network':'msgs'").hidden(hidden.toArray(String[]::new)).limits(limits);
+        TestTrace trace = TestTrace.of(folder, GOSSIP).header("'self':'p','network':'msgs'")
+                .hidden(hidden.toArray(String[]::new)).limits(limits);
         for (Event event : events) {
-            trace.event(event.node(), event.action(), event.action().equals("Idle") ? null : "{'k':" + event.k() + "}", null)
-                    .sent(IntStream.range(0, MESSAGES).filter(k -> (event.sent() >> k & 1) == 1).mapToObj(k -> "{'m':" + k + "}")
+            trace.event(event.node(), event.action(), event.action().equals("Idle") ? null
+                    : "{'k':" + event.k() + "}", null)
+                    .sent(IntStream.range(0, MESSAGES).filter(k -> (event.sent() >> k & 1) == 1)
+                            .mapToObj(k -> "{'m':" + k + "}")
                             .collect(Collectors.joining(",")));
         }
         return trace.replay().verdict();
@@ -101,13 +108,16 @@ class HiddenSendsTest {
             List<Event> events = randomEvents(random);
             int expected = bruteForce(events, hidden);
             accepted += expected == 0 ? 1 : 0;
-            for (ReplayLimits limits : List.of(ReplayLimits.DEFAULT.withoutReduction(), ReplayLimits.DEFAULT.withReductionFrom(1), tight)) {
+            for (ReplayLimits limits : List.of(ReplayLimits.DEFAULT.withoutReduction(),
+                    ReplayLimits.DEFAULT.withReductionFrom(1), tight)) {
                 Verdict verdict = verdict(folder, events, hidden, limits);
                 if (limits.equals(tight) && verdict instanceof Verdict.Unknown) {
                     continue;
                 }
-                long found = verdict instanceof Verdict.Diverged diverged ? diverged.divergence().event().n() : verdict.exitCode() == 0 ? 0 : -1;
-                assertThat(found).as("seed %d: %s, hiding %s, %s: %s", SEED, events, hidden, limits, verdict).isEqualTo(expected);
+                long found = verdict instanceof Verdict.Diverged diverged ? diverged.divergence().event().n()
+                        : verdict.exitCode() == 0 ? 0 : -1;
+                assertThat(found).as("seed %d: %s, hiding %s, %s: %s", SEED, events, hidden, limits, verdict)
+                        .isEqualTo(expected);
             }
         }
         assertThat(accepted).isBetween(100, 500);
@@ -135,14 +145,17 @@ class HiddenSendsTest {
     @Tag("sweep")
     void aMissingSendIsRefutedWhateverWasLost(@TempDir Path folder) {
         thirtyNotes(folder, "{}", "net \\cup {Note}", "\\E m \\in net : net' = net \\ {m}").diverges();
-        thirtyNotes(folder, "EmptyBag", "net (+) SetToBag({Note})", "\\E m \\in DOMAIN net : net' = net (-) SetToBag({m})").diverges();
+        thirtyNotes(folder, "EmptyBag", "net (+) SetToBag({Note})",
+                "\\E m \\in DOMAIN net : net' = net (-) SetToBag({m})").diverges();
         thirtyNotes(folder, "[q \\in {\"b\"} |-> << >>]", "[net EXCEPT ![\"b\"] = Append(@, Note)]",
-                "\\E i \\in DOMAIN net[\"b\"] : net' = [net EXCEPT ![\"b\"] = SubSeq(@, 1, i - 1) \\o SubSeq(@, i + 1, Len(@))]").diverges();
+                "\\E i \\in DOMAIN net[\"b\"] : net' = [net EXCEPT ![\"b\"] = SubSeq(@, 1, i - 1) \\o SubSeq(@, "
+                        + "i + 1, Len(@))]").diverges();
     }
 
     @Test
     @Tag("sweep")
     void aHiddenSendOfTheSameMessageExcusesIt(@TempDir Path folder) {
-        thirtyNotes(folder, "{}", "net \\cup {Note}", "(net' = net \\cup {Note} \\/ \\E m \\in net : net' = net \\ {m})").isOk();
+        thirtyNotes(folder, "{}", "net \\cup {Note}",
+                "(net' = net \\cup {Note} \\/ \\E m \\in net : net' = net \\ {m})").isOk();
     }
 }

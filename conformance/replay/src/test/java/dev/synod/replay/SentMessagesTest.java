@@ -51,15 +51,19 @@ class SentMessagesTest {
     void aSetTakesEachNewMessageAndAnyResend() {
         step("Post", "{'k':1}", note(1)).event("b", "Post", "{'k':1}", null).event("c", "Post", "{'k':1}", null)
                 .sent(note(1) + "," + note(1)).isOk();
-        assertThat(reason(step("Post", "{'k':1}"))).isEqualTo("the specification sends " + NOTE + ", and the code did not");
-        assertThat(reason(step("Post", "{'k':2}", note(2), note(1)))).isEqualTo("the code sent " + NOTE + ", and the specification does not");
-        assertThat(reason(step("Post", "{'k':1}", note(2)))).startsWith("the field k is 2 in the code and 1 in the specification");
+        assertThat(reason(step("Post", "{'k':1}")))
+                .isEqualTo("the specification sends " + NOTE + ", and the code did not");
+        assertThat(reason(step("Post", "{'k':2}", note(2), note(1))))
+                .isEqualTo("the code sent " + NOTE + ", and the specification does not");
+        assertThat(reason(step("Post", "{'k':1}", note(2))))
+                .startsWith("the field k is 2 in the code and 1 in the specification");
     }
 
     @Test
     void aBagCountsCopies() {
         step("Put", "{'k':1}", note(1)).event("a", "Put", "{'k':1}", null).sent(note(1)).isOk();
-        assertThat(reason(step("Put", "{'k':1}", note(1)).event("a", "Put", "{'k':1}", null))).endsWith("the code did not");
+        assertThat(reason(step("Put", "{'k':1}", note(1)).event("a", "Put", "{'k':1}", null)))
+                .endsWith("the code did not");
         assertThat(reason(step("Put", "{'k':1}", note(1), note(1)))).endsWith("more often than the specification");
     }
 
@@ -75,7 +79,8 @@ class SentMessagesTest {
     @Test
     void aBroadcastReachesEveryAddressee() {
         step("Tell", "{'k':1}", note("['b','c']", 1)).isOk();
-        assertThat(reason(step("Tell", "{'k':1}", note("'b'", 1)))).endsWith("to \"c\", and the code did not (it sent 1 of 2 messages)");
+        assertThat(reason(step("Tell", "{'k':1}", note("'b'", 1))))
+                .endsWith("to \"c\", and the code did not (it sent 1 of 2 messages)");
         String named = "{'is':'pool','to':'Node'}";
         trace(named).event("a", "Post", "{'k':1}", null).sent(note("['a','b','c']", 1)).isOk();
         trace(named).event("a", "Post", "{'k':1}", null).sent(note(1)).isOk();
@@ -111,7 +116,8 @@ class SentMessagesTest {
 
     @Test
     void whatIsNotCheckedIsSaid() {
-        TestTrace unnamed = TestTrace.of("Channels").constants(NODES).event("a", "Post", "{'p':'a','k':1}", null).sent(note(2));
+        TestTrace unnamed = TestTrace.of("Channels").constants(NODES).event("a", "Post", "{'p':'a','k':1}", null)
+                .sent(note(2));
         unnamed.isOk();
         assertThat(unnamed.replay().warnings()).anyMatch(warning -> warning.contains("the header names no network"));
         assertThat(unnamed.replay().weaknesses()).anyMatch(warning -> warning.contains("never sent goes unnoticed"));
@@ -124,8 +130,10 @@ class SentMessagesTest {
 
     @Test
     void aWrongNetworkIsAnErrorOfTheHeader() {
-        assertThat(trace("'pol'").event("a", "Post", "{'k':1}", null).isMalformed()).contains("trace:1", "pol", "The variables are pool");
-        assertThat(trace("'Len(parts.requests)'").event("a", "Post", "{'k':1}", null).isMalformed()).contains("not made of sets");
+        assertThat(trace("'pol'").event("a", "Post", "{'k':1}", null).isMalformed())
+                .contains("trace:1", "pol", "The variables are pool");
+        assertThat(trace("'Len(parts.requests)'").event("a", "Post", "{'k':1}", null).isMalformed())
+                .contains("not made of sets");
         assertThat(step("Post", "{'k':1}", "{'message':1}").isMalformed()).contains("trace:2", "in \"sent\"");
     }
 
@@ -135,13 +143,16 @@ class SentMessagesTest {
     }
 
     private static Path file(Path folder, String name, String... events) throws IOException {
-        String header = "{'format':'synod-trace/1','spec':'Channels','constants':" + NODES + ",'self':'p','observed':[],'network':" + ALL + "}\n";
+        String header = "{'format':'synod-trace/1','spec':'Channels','constants':" + NODES
+                + ",'self':'p','observed':[],'network':" + ALL + "}\n";
         return Files.writeString(folder.resolve(name),
-                (header + String.join("\n", events) + "\n{'end':true,'events':" + events.length + "}\n").replace('\'', '"'));
+                (header + String.join("\n", events) + "\n{'end':true,'events':" + events.length + "}\n")
+                .replace('\'', '"'));
     }
 
     private static String post(int n, String node, int k, String sent) {
-        return "{'n':" + n + ",'node':'" + node + "','clock':{'" + node + "':" + n + "},'action':'Post','args':{'k':" + k + "},'sent':["
+        return "{'n':" + n + ",'node':'" + node + "','clock':{'" + node + "':" + n + "},'action':'Post','args':{'k':"
+                + k + "},'sent':["
                 + sent + "]}";
     }
 
@@ -149,9 +160,11 @@ class SentMessagesTest {
     void mergingFindsTheOrderInWhichASilentSendIsAResend(@TempDir Path folder) throws IOException {
         Path silent = file(folder, "a.ndjson", post(1, "a", 1, ""));
         try (Replayer replayer = Replayer.ofModule(MODULE)) {
-            assertThat(replayer.replayMerged(List.of(silent, file(folder, "b.ndjson", post(1, "b", 1, note(1)))), TraceFormats.OWN).verdict())
+            assertThat(replayer.replayMerged(List.of(silent, file(folder, "b.ndjson", post(1, "b", 1, note(1)))),
+                    TraceFormats.OWN).verdict())
                     .isInstanceOf(Verdict.Ok.class);
-            assertThat(replayer.replayMerged(List.of(silent, file(folder, "b.ndjson", post(1, "b", 2, note(2)))), TraceFormats.OWN).verdict())
+            assertThat(replayer.replayMerged(List.of(silent, file(folder, "b.ndjson", post(1, "b", 2, note(2)))),
+                    TraceFormats.OWN).verdict())
                     .isInstanceOf(Verdict.Diverged.class);
         }
     }
@@ -160,19 +173,23 @@ class SentMessagesTest {
     void minimisingKeepsTheNetworkAndTheMessages(@TempDir Path folder) throws IOException {
         Path trace = file(folder, "run.ndjson", post(1, "a", 0, note(0)), post(2, "a", 1, note(2)));
         try (Replayer replayer = Replayer.ofModule(MODULE)) {
-            Minimiser.Minimised small = new Minimiser(replayer, Minimiser.Limits.DEFAULT).minimise(trace, replayer.replay(trace)).orElseThrow();
+            Minimiser.Minimised small = new Minimiser(replayer, Minimiser.Limits.DEFAULT)
+                    .minimise(trace, replayer.replay(trace)).orElseThrow();
             assertThat(small.header().networks()).hasSize(5);
             assertThat(small.events()).singleElement().satisfies(event -> assertThat(event.sent())
-                    .containsExactly(new SentMessage(List.of(), Value.rec(Map.of("type", Value.of("Note"), "k", Value.of(2))))));
+                    .containsExactly(new SentMessage(List.of(),
+                            Value.rec(Map.of("type", Value.of("Note"), "k", Value.of(2))))));
         }
     }
 
     private static ReplayResult mapped(Path folder, String keys, String... lines) throws IOException {
-        String mapping = "{'format':'synod-mapping/1','constants':" + NODES + ",'self':'p','network':'inbox','node':'/node','action':'/event',"
+        String mapping = "{'format':'synod-mapping/1','constants':" + NODES
+                + ",'self':'p','network':'inbox','node':'/node','action':'/event',"
                 + "'arguments':{'Tell':{'k':'/k'}}," + keys + "}";
         Path log = Files.writeString(folder.resolve("app.log"), (String.join("\n", lines) + "\n").replace('\'', '"'));
         try (Replayer replayer = Replayer.ofModule(MODULE)) {
-            return replayer.replay(log, TraceFormats.of(Mapping.of(mapping.replace('\'', '"').getBytes(StandardCharsets.UTF_8), "m"), Map.of()));
+            return replayer.replay(log, TraceFormats.of(Mapping.of(mapping.replace('\'', '"')
+                    .getBytes(StandardCharsets.UTF_8), "m"), Map.of()));
         }
     }
 
@@ -189,11 +206,13 @@ class SentMessagesTest {
         String keys = "'rules':[{'when':{'/event':'send'},'sent':[{'to':'/to','m':'/m'}]}]";
         String step = "{'node':'%s','event':'Tell','k':%d}";
         String send = "{'node':'%s','event':'send','to':%s,'m':{'type':'Note','k':%d}}";
-        ReplayResult whole = mapped(folder, keys, step.formatted("a", 1), send.formatted("a", "'b'", 1), step.formatted("b", 2),
+        ReplayResult whole = mapped(folder, keys, step.formatted("a", 1), send.formatted("a", "'b'", 1),
+                step.formatted("b", 2),
                 send.formatted("a", "'c'", 1), send.formatted("b", "['a','c']", 2));
         assertThat(whole.verdict()).isInstanceOf(Verdict.Ok.class);
         assertThat(whole.events()).isEqualTo(2);
-        assertThat(mapped(folder, keys, step.formatted("a", 1), send.formatted("a", "['b','c']", 1), step.formatted("b", 2),
+        assertThat(mapped(folder, keys, step.formatted("a", 1), send.formatted("a", "['b','c']", 1),
+                step.formatted("b", 2),
                 send.formatted("b", "'a'", 2)).verdict()).isInstanceOfSatisfying(Verdict.Diverged.class,
                         diverged -> assertThat(diverged.divergence().line()).isEqualTo(3));
     }

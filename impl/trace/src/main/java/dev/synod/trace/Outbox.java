@@ -7,8 +7,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages that wrapped transports send for one step. A program mostly sends after it has logged the step, so the event is not
- * written before its outbox is closed.
+ * The messages that wrapped transports send for one step. A program mostly sends after it has logged the step, so the
+ * event is not written before its outbox is closed.
  */
 @NullMarked
 final class Outbox {

@@ -61,8 +61,8 @@ public final class TraceNetwork {
     }
 
     /**
-     * Returns the network of a writer that does not know the variable's name: it is the one variable that the trace does
-     * not log and that is not named here. If there is no such variable, or several, the messages are not checked.
+     * Returns the network of a writer that does not know the variable's name: it is the one variable that the trace
+     * does not log and that is not named here. If there is no such variable, or several, the messages are not checked.
      */
     public static TraceNetwork allBut(List<String> variables) {
         return new TraceNetwork(Map.of(ALL_BUT, Value.tup(variables.stream().<Value>map(Value::of).toList())));

@@ -274,7 +274,8 @@ public final class Tracer implements Closeable {
 
         /** Names a network that needs further settings. It replaces an earlier one of the same variable. */
         public Description network(TraceNetwork network) {
-            List<TraceNetwork> others = header.networks().stream().filter(other -> !other.expression().equals(network.expression())).toList();
+            List<TraceNetwork> others = header.networks().stream()
+                    .filter(other -> !other.expression().equals(network.expression())).toList();
             return with(header.withNetworks(joined(others, List.of(network))));
         }
 

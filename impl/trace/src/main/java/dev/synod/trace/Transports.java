@@ -5,7 +5,10 @@ import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Joins the messages of a tracer's wrapped transports to steps: each belongs to the step that its thread began or logged last. */
+/**
+ * Joins the messages of a tracer's wrapped transports to steps: each belongs to the step that its thread began or
+ * logged last.
+ */
 @NullMarked
 final class Transports {
     private static final String SEND = "that sends a message";
@@ -61,7 +64,8 @@ final class Transports {
             return;
         }
         log(trace, outbox, to, message);
-        // A transport may deliver at once, on this thread. The receiver's steps must not take the sender's next messages.
+        // A transport may deliver at once, on this thread. The receiver's steps must not take the sender's next
+        // messages.
         outbox.use();
         try {
             transport.run();
@@ -93,7 +97,8 @@ final class Transports {
         } else if (only == null) {
             trace.end(SEND);
         }
-        String why = "is missing for the message " + message + ", whose thread has begun none. Call step() before sending; if another "
+        String why = "is missing for the message " + message
+                + ", whose thread has begun none. Call step() before sending; if another "
                 + "thread does the sending, wrap the queue to that thread";
         refuse(trace, why, new IllegalStateException("A step " + why + "."));
     }

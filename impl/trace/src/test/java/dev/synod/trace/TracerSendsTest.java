@@ -78,7 +78,8 @@ class TracerSendsTest {
     @Test
     void aMessageThatNoEventCanTakeLeavesTheTraceIncomplete() {
         Tracer tracer = NETWORK.to(new ByteArrayOutputStream());
-        assertThatThrownBy(() -> tracer.sending(message -> { }).accept(1)).hasMessageContaining("Call step() before sending");
+        assertThatThrownBy(() -> tracer.sending(message -> { }).accept(1))
+                .hasMessageContaining("Call step() before sending");
         assertThatThrownBy(tracer::close).hasMessageContaining("not complete");
 
         Tracer durable = NETWORK.durable(Tracer.Durability.PROCESS).to(new ByteArrayOutputStream());
@@ -106,11 +107,14 @@ class TracerSendsTest {
 
     @Test
     void recordsGetTheirTypeAndSparseMapsTheirMissingEntries() {
-        Tracer.Description description = NETWORK.typed(Message.class).observe("cache").sparse(List.of("x", "y"), 0, "cache")
+        Tracer.Description description = NETWORK.typed(Message.class).observe("cache")
+                .sparse(List.of("x", "y"), 0, "cache")
                 .initially("cache", Map.of("a", Map.of()));
-        List<String> lines = lines(description, tracer -> tracer.step("A").at("a").set("cache", Map.of("y", 5)).sends("b", new Vote(1)).log());
+        List<String> lines = lines(description,
+                tracer -> tracer.step("A").at("a").set("cache", Map.of("y", 5)).sends("b", new Vote(1)).log());
         assertThat(lines.get(0)).contains("['a',{'#map':[['x',0],['y',0]]}]");
         assertThat(lines.get(1)).contains("'cache':{'#map':[['y',5],['x',0]]}", "'m':{'type':'Vote','round':1}");
-        assertThatThrownBy(() -> NETWORK.sparse(List.of(), 0, "cach").to(new ByteArrayOutputStream())).hasMessageContaining("cach");
+        assertThatThrownBy(() -> NETWORK.sparse(List.of(), 0, "cach").to(new ByteArrayOutputStream()))
+                .hasMessageContaining("cach");
     }
 }

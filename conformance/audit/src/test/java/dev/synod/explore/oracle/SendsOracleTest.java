@@ -69,10 +69,12 @@ class SendsOracleTest {
                 TraceWriter writer = new TraceWriter(out, trace.header());
                 trace.events().forEach(writer::write);
                 writer.finish();
-                replayed.add((int) replayer.replay(TraceReader.of(new ByteArrayInputStream(out.toByteArray()), "trace")).events());
+                replayed.add((int) replayer.replay(TraceReader.of(new ByteArrayInputStream(out.toByteArray()), "trace"))
+                        .events());
             }
         }
-        StockTlc.Run run = new StockTlc(spec, Duration.ofMinutes(2)).brief().run(TlaConverter.of(spec, List.of()).convert("T", traces));
+        StockTlc.Run run = new StockTlc(spec, Duration.ofMinutes(2)).brief()
+                .run(TlaConverter.of(spec, List.of()).convert("T", traces));
         assertThat(run.exit()).as(String.join("\n", run.output())).isZero();
         assertThat(Explained.of(run.output(), traces.size()).all()).as("seed %d", SEED).isEqualTo(replayed);
         assertThat(replayed).startsWith(correct.events().size()).anyMatch(events -> events < correct.events().size());
@@ -102,7 +104,8 @@ class SendsOracleTest {
         add(events, "Tell", Map.of("k", Value.of(2)), note(2, "b", "c"));
         add(events, "Post", Map.of("k", Value.of(1)), note(1));
         add(events, "Post", Map.of("k", Value.of(1)), note(1));
-        compare(Path.of("../replay/src/test/resources/specs/Channels.tla"), new SpecTrace("run", header, events), NODES, 60);
+        compare(Path.of("../replay/src/test/resources/specs/Channels.tla"), new SpecTrace("run", header, events), NODES,
+                60);
     }
 
     @ParameterizedTest
@@ -112,6 +115,7 @@ class SendsOracleTest {
         Simulation.of(Algorithms.all().stream().filter(one -> one.name().equals(algorithm)).findFirst().orElseThrow())
                 .nodes(3).seed(SEED).steps(20).record(out);
         SpecTrace trace = SpecTrace.read(TraceReader.of(new ByteArrayInputStream(out.toByteArray()), "run"));
-        compare(SpecFolders.near(Path.of("")).module(trace.header().spec()), trace, List.of(Value.of("p1"), Value.of("p2")), 12);
+        compare(SpecFolders.near(Path.of("")).module(trace.header().spec()), trace,
+                List.of(Value.of("p1"), Value.of("p2")), 12);
     }
 }

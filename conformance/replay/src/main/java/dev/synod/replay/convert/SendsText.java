@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Writes the part of a module for stock TLC that checks the logged messages. The rule is written in TLA+ a second time, in the
- * resource {@code sends.txt}, so that TLC and the replay check each other. Only the shapes of the networks come from the replay.
+ * Writes the part of a module for stock TLC that checks the logged messages. The rule is written in TLA+ a second time,
+ * in the resource {@code sends.txt}, so that TLC and the replay check each other. Only the shapes of the networks come
+ * from the replay.
  */
 @NullMarked
 final class SendsText {
@@ -44,7 +45,8 @@ final class SendsText {
         List<String> notes = new ArrayList<>();
         traces.stream().filter(trace -> trace.header().networks().isEmpty())
                 .filter(trace -> trace.events().stream().anyMatch(event -> !event.sent().isEmpty()))
-                .forEach(trace -> notes.add(trace.name() + ": the sent messages are not checked, because the header names no network"));
+                .forEach(trace -> notes.add(trace.name()
+                        + ": the sent messages are not checked, because the header names no network"));
         if (checked.isEmpty()) {
             return new SendsText(List.of(), notes);
         }
@@ -87,7 +89,9 @@ final class SendsText {
         return "<<" + String.join(", ", copies) + ">>";
     }
 
-    /** Returns the definitions up to {@code Trace_Sends}, which is true of a step whose messages are the logged ones. */
+    /**
+     * Returns the definitions up to {@code Trace_Sends}, which is true of a step whose messages are the logged ones.
+     */
     String definitions() {
         StringBuilder own = new StringBuilder();
         List<String> shapes = new ArrayList<>();
@@ -95,14 +99,17 @@ final class SendsText {
         String channels = "<< >>";
         for (int k = 1; k <= networks.size(); k++) {
             Network network = networks.get(k - 1);
-            own.append("Trace_View_").append(k).append("(network_) ==\n").append(network.declared().view().orElse("network_"))
+            own.append("Trace_View_").append(k).append("(network_) ==\n")
+                    .append(network.declared().view().orElse("network_"))
                     .append("\nTrace_Whole_").append(k).append(" ==\n").append(network.expression())
                     .append("\nTrace_Network_%1$d == Trace_View_%1$d(Trace_Whole_%1$d)\n".formatted(k));
             if (network.declared().addressee().isPresent()) {
-                own.append("Trace_To_").append(k).append("(m) ==\n").append(network.declared().addressee().get()).append('\n');
+                own.append("Trace_To_").append(k).append("(m) ==\n").append(network.declared().addressee().get())
+                        .append('\n');
                 addressee = "IF Trace_k = %1$d THEN Trace_To_%1$d(Trace_m) ELSE %2$s".formatted(k, addressee);
             }
-            channels = "Trace_Cat(%2$s, Trace_Channels(%1$d, 0, << >>, <<Trace_Network_%1$d>>, Trace_Network_%1$d'))".formatted(k, channels);
+            channels = "Trace_Cat(%2$s, Trace_Channels(%1$d, 0, << >>, <<Trace_Network_%1$d>>, Trace_Network_%1$d'))"
+                    .formatted(k, channels);
             shapes.add(shape(network));
         }
         own.append("Trace_Networks == <<").append(String.join(", ", shapes)).append(">>\nTrace_Drops == ")
@@ -112,8 +119,9 @@ final class SendsText {
     }
 
     private static String shape(Network network) {
-        return "[fields |-> " + network.fieldKeys().stream().map(SendsText::truth).collect(Collectors.joining(", ", "<<", ">>"))
-                + ", sets |-> " + truth(network.hasOnlySets()) + ", kind |-> " + TlaText.string(network.declared().kind().orElse(""))
+        String fields = network.fieldKeys().stream().map(SendsText::truth).collect(Collectors.joining(", "));
+        return "[fields |-> <<" + fields + ">>, sets |-> " + truth(network.hasOnlySets())
+                + ", kind |-> " + TlaText.string(network.declared().kind().orElse(""))
                 + ", addressed |-> " + truth(network.declared().addressee().isPresent()) + "]";
     }
 

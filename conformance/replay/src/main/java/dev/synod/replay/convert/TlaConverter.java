@@ -136,7 +136,8 @@ public final class TlaConverter {
         initial(traces, module);
         module.append('\n')
                 .append("\\* Is the step one that explains no event?\nTrace_IsHidden == ")
-                .append(hidden ? "Trace_i' = Trace_i" : "FALSE").append("\n\n").append(STEP).append(sends.isOn() ? sends.definitions() : "");
+                .append(hidden ? "Trace_i' = Trace_i" : "FALSE").append("\n\n").append(STEP)
+                .append(sends.isOn() ? sends.definitions() : "");
         rewrite(traces, text, module, config);
         module.append((hidden ? HIDDEN_NEXT.replace("MOST", Integer.toString(hiddenSteps)) : NEXT)
                 .replace("/\\ Next\n", "/\\ " + actions.next() + "\n"));

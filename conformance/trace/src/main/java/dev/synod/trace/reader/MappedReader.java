@@ -270,7 +270,8 @@ public final class MappedReader extends MappedLog implements TraceSource {
     private void requireEnd() {
         for (JsonNode more = live ? null : records.next(); more != null || records.cutShort(); more = records.next()) {
             if (more == null || !more.isTextual()) {
-                throw new TraceFormatException(name, records.line(), 0, "another line", "the end of the file after the line that ends the log",
+                throw new TraceFormatException(name, records.line(), 0, "another line",
+                        "the end of the file after the line that ends the log",
                         "Correct the mapping's \"end\", or say \"runs\":\"end\" if the file has several runs");
             }
             text(more.textValue());

@@ -14,8 +14,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of a mapped log that were read and not yet passed on. If messages have lines of their own, an event waits here for them
- * until its node takes another step.
+ * The events of a mapped log that were read and not yet passed on. If messages have lines of their own, an event waits
+ * here for them until its node takes another step.
  */
 @NullMarked
 final class PendingEvents {
@@ -59,10 +59,12 @@ final class PendingEvents {
         Pending step = lastOfNode.get(sends.node());
         if (step == null) {
             throw new TraceFormatException(trace, at, 0, "a message of " + sends.node() + " before its first step",
-                    "the line of the step that sends it first", "Log a step before its messages, or make this line a step");
+                    "the line of the step that sends it first",
+                    "Log a step before its messages, or make this line a step");
         } else if (!sends.details().checks().isEmpty()
                 || sends.state().values().stream().anyMatch(value -> value != Value.UNLOGGED)) {
-            throw new TraceFormatException(trace, at, 0, "variables or checks in a line that only sends", "only messages",
+            throw new TraceFormatException(trace, at, 0, "variables or checks in a line that only sends",
+                    "only messages",
                     "Restrict them to the lines of steps, with \"actions\" or \"when\"");
         }
         List<SentMessage> all = new ArrayList<>(step.event.sent());

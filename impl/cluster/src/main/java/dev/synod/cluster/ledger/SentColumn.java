@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The column of a ledger's table {@code events} that has the messages of each step. Earlier releases did not have it; it is added
- * when their ledger is opened, and is null for their events.
+ * The column of a ledger's table {@code events} that has the messages of each step. Earlier releases did not have it;
+ * it is added when their ledger is opened, and is null for their events.
  */
 @NullMarked
 final class SentColumn {
@@ -54,7 +54,8 @@ final class SentColumn {
 
     static List<SentMessage> messages(String text) throws SQLException {
         try {
-            return SentMessage.fromValue(ValueJson.read(text.getBytes(StandardCharsets.UTF_8), "the messages of an event"));
+            return SentMessage.fromValue(ValueJson.read(text.getBytes(StandardCharsets.UTF_8),
+                    "the messages of an event"));
         } catch (TraceFormatException | IllegalArgumentException e) {
             throw new SQLException(e.getMessage(), e);
         }

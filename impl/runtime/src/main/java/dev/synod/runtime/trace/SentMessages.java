@@ -21,7 +21,8 @@ final class SentMessages {
             + "[i_ \\in DOMAIN network_.sent[e_] |-> network_.sent[e_][i_].msg]]";
     /** SynchronousRounds.tla stores a set for each round, which is empty if nothing was said. */
     private static final String ROUNDS = "[e_ \\in DOMAIN network_.sent |-> "
-            + "LET s_ == SelectSeq(network_.sent[e_], LAMBDA x_ : x_ # {}) IN [i_ \\in DOMAIN s_ |-> CHOOSE m_ \\in s_[i_] : TRUE]]";
+            + "LET s_ == SelectSeq(network_.sent[e_], LAMBDA x_ : x_ # {}) IN [i_ \\in DOMAIN s_ |-> CHOOSE m_ "
+                    + "\\in s_[i_] : TRUE]]";
 
     private final Ensemble<?, ?> ensemble;
     private final ValueEncoder encoder;
@@ -33,7 +34,10 @@ final class SentMessages {
         hasMessages = !ensemble.network().isShared();
     }
 
-    /** Returns the header's networks. The code does not name the network's variable: it is the one that has no other role. */
+    /**
+     * Returns the header's networks. The code does not name the network's variable: it is the one that has no other
+     * role.
+     */
     static List<TraceNetwork> networks(Ensemble<?, ?> ensemble) {
         NetworkKind kind = ensemble.network();
         if (kind.isShared()) {

@@ -24,7 +24,8 @@ public final class CallSites {
                 .walk(stack -> stack.dropWhile(frame -> isTracer(frame) || isLibrary(frame)).limit(FRAMES)
                         .filter(frame -> !isLibrary(frame)).toList());
         List<Object> key = new ArrayList<>();
-        frames.forEach(frame -> key.addAll(List.of(frame.getClassName(), frame.getMethodName(), frame.getByteCodeIndex())));
+        frames.forEach(frame -> key.addAll(List.of(frame.getClassName(), frame.getMethodName(),
+                frame.getByteCodeIndex())));
         synchronized (this) {
             // Finding a line takes long, and a run has few sites.
             return sites.computeIfAbsent(key, unused -> frames.stream().map(StackFrame::toStackTraceElement).toList());

@@ -125,7 +125,8 @@ final class StateDifferences implements Diagnosis.Wording {
         List<Value> values = omitted.stream().map(expected::apply).distinct().toList();
         // A key that the step adds to the domain is no default: the code has failed to insert it.
         boolean isSparse = values.size() == 1 && entry.before() instanceof FunctionValue before
-                && before.domain().equals(expected.domain()) && (!(expected instanceof TupleValue) || values.get(0).kind() == Value.Kind.MODEL)
+                && before.domain().equals(expected.domain())
+                && (!(expected instanceof TupleValue) || values.get(0).kind() == Value.Kind.MODEL)
                 && logged.domain().allMatch(key -> logged.apply(key).equals(expected.get(key)));
         return !isSparse ? "" : ". The logged map omits the keys whose value is " + Partial.show(values.get(0))
                 + "; if it is meant so, add them with Tracer's sparse(keys, value, variables)";

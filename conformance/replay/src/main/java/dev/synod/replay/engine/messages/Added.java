@@ -27,7 +27,8 @@ record Added(Channel channel, boolean ordered, Value message, @Nullable List<Val
 
     /** Returns the words that name the addressee, with a space in front; empty if there is none. */
     String addressee() {
-        return to == null || to.isEmpty() ? "" : to.stream().map(Value::toString).collect(Collectors.joining(" or ", " to ", ""));
+        return to == null || to.isEmpty() ? ""
+                : to.stream().map(Value::toString).collect(Collectors.joining(" or ", " to ", ""));
     }
 
     @Override

@@ -24,8 +24,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the messages that an assignment to a network's variable certainly puts there, whatever the unlogged variables are. It knows
- * the usual ways to write a send, and finds nothing in any other.
+ * Finds the messages that an assignment to a network's variable certainly puts there, whatever the unlogged variables
+ * are. It knows the usual ways to write a send, and finds nothing in any other.
  */
 @NullMarked
 final class CertainSends {
@@ -71,14 +71,18 @@ final class CertainSends {
             if (target == null || target.size() > depth || !exists(target)) {
                 return found;
             }
-            in(except.function(), context, path).stream().filter(other -> !overlap(other.path(), target)).forEach(found::add);
+            in(except.function(), context, path).stream().filter(other -> !overlap(other.path(), target))
+                    .forEach(found::add);
             oldParts.put(except.old(), isOld(except.function(), context, path, target) ? target : null);
             found.addAll(in(except.value(), context.bind(except.old(), new Hole()), target));
-        } else if (expr instanceof Expr.Bind function && function.binder() == Binder.FUNCTION && function.ranges().size() == 1) {
+        } else if (expr instanceof Expr.Bind function && function.binder() == Binder.FUNCTION
+                && function.ranges().size() == 1) {
             Expr.Range range = function.ranges().get(0);
             if (range.symbols().size() == 1 && !range.tuple() && range.set() != null
-                    && known.value(range.set(), context) instanceof SetValue keys && keys.isEnumerable() && keys.bound() <= MOST_KEYS) {
-                keys.forEach(key -> found.addAll(in(function.body(), context.bind(range.symbols().get(0), key), plus(path, key))));
+                    && known.value(range.set(), context) instanceof SetValue keys && keys.isEnumerable()
+                    && keys.bound() <= MOST_KEYS) {
+                keys.forEach(key -> found.addAll(in(function.body(), context.bind(range.symbols().get(0), key),
+                        plus(path, key))));
             }
         }
         return found;
@@ -98,7 +102,8 @@ final class CertainSends {
         }
         boolean appends = is(expr, "Sequences", "Append");
         boolean concatenates = is(expr, "Sequences", "\\o") || is(expr, "Sequences", "\\circ");
-        if (!(appends || concatenates || is(expr, "Bags", "\\oplus")) || !isOld(expr.parts().get(0), context, path, path)) {
+        if (!(appends || concatenates || is(expr, "Bags", "\\oplus"))
+                || !isOld(expr.parts().get(0), context, path, path)) {
             return found;
         }
         Value more = known.value(expr.parts().get(1), context);
@@ -113,16 +118,21 @@ final class CertainSends {
     }
 
     private static boolean is(Expr expr, String module, String name) {
-        return expr instanceof Expr.Call call && call.symbol() instanceof Definition operator && operator.is(module, name);
+        return expr instanceof Expr.Call call && call.symbol() instanceof Definition operator
+                && operator.is(module, name);
     }
 
-    /** Returns whether an expression that stands at some keys has the variable's old value at the wanted keys below them. */
+    /**
+     * Returns whether an expression that stands at some keys has the variable's old value at the wanted keys below
+     * them.
+     */
     private boolean isOld(Expr written, Context around, List<Value> path, List<Value> wanted) {
         Context.Item item = opened(written, around);
         Expr expr = item.expr();
         if (expr instanceof Expr.Except except) {
             List<Value> changed = extended(path, except.path(), item.context());
-            return changed != null && !overlap(changed, wanted) && isOld(except.function(), item.context(), path, wanted);
+            return changed != null && !overlap(changed, wanted)
+                    && isOld(except.function(), item.context(), path, wanted);
         } else if (expr instanceof Expr.Index index) {
             return !path.isEmpty() && path.get(path.size() - 1).equals(known.value(index.argument(), item.context()))
                     && isOld(index.function(), item.context(), path.subList(0, path.size() - 1), wanted);
@@ -165,7 +175,8 @@ final class CertainSends {
 
     /** Goes into the user's operators, their arguments, LETs, and the branch of an IF whose condition is known. */
     private Context.Item opened(Expr expr, Context context) {
-        Context.Item argument = expr instanceof Expr.Call call && call.arguments().isEmpty() ? context.argument(call.symbol()) : null;
+        Context.Item argument = expr instanceof Expr.Call call && call.arguments().isEmpty()
+                ? context.argument(call.symbol()) : null;
         Definition definition = engine.definition(expr);
         if (argument != null) {
             return opened(argument.expr(), argument.context());

@@ -34,8 +34,8 @@ record Channel(Network network, List<Value> path, Value before, Value after) {
     }
 
     /**
-     * Returns the kind of this channel. The value {@code <<2>>} is both the sequence of the message 2 and the bag with two
-     * copies of the message 1.
+     * Returns the kind of this channel. The value {@code <<2>>} is both the sequence of the message 2 and the bag with
+     * two copies of the message 1.
      *
      * @param preferBag which of the two such a value is, unless the header says it
      */
@@ -46,24 +46,32 @@ record Channel(Network network, List<Value> path, Value before, Value after) {
             return network.declared().kind().get().equals("bag") ? Kind.BAG : Kind.SEQUENCE;
         }
         boolean isSequence = isSequence(before) && isSequence(after);
-        return !isSequence || preferBag && hasOnlyCounts(before) && hasOnlyCounts(after) && !gainsZero() ? Kind.BAG : Kind.SEQUENCE;
+        return !isSequence || preferBag && hasOnlyCounts(before) && hasOnlyCounts(after) && !gainsZero() ? Kind.BAG
+                : Kind.SEQUENCE;
     }
 
-    /** No step gives a bag a new message of which it has no copy, so such a step appends the message 0 to a sequence. */
+    /**
+     * No step gives a bag a new message of which it has no copy, so such a step appends the message 0 to a sequence.
+     */
     private boolean gainsZero() {
         TupleValue now = TupleValue.sequence(after);
         return now.size() > TupleValue.sequence(before).size() && now.item(now.size() - 1).equals(IntValue.of(0));
     }
 
     private static boolean isSequence(Value value) {
-        return value instanceof LargeFunction large ? large.isSequence() : FunctionValue.cast(value).table() instanceof TupleValue;
+        return value instanceof LargeFunction large ? large.isSequence()
+                : FunctionValue.cast(value).table() instanceof TupleValue;
     }
 
     private static boolean hasOnlyCounts(Value value) {
-        return Arrays.stream(FunctionValue.cast(value).values()).allMatch(item -> item instanceof IntValue count && count.value() >= 0);
+        return Arrays.stream(FunctionValue.cast(value).values())
+                .allMatch(item -> item instanceof IntValue count && count.value() >= 0);
     }
 
-    /** Returns the messages that the step adds: new elements of a set, further copies in a bag, the suffix of a sequence. */
+    /**
+     * Returns the messages that the step adds: new elements of a set, further copies in a bag, the suffix of a
+     * sequence.
+     */
     List<Value> added(Kind kind) {
         List<Value> added = new ArrayList<>();
         if (after instanceof LargeSet now && before instanceof LargeSet old) {
@@ -85,7 +93,10 @@ record Channel(Network network, List<Value> path, Value before, Value after) {
         return added;
     }
 
-    /** Returns how many messages of a sequence are old: the length of its longest prefix that is a subsequence of the old one. */
+    /**
+     * Returns how many messages of a sequence are old: the length of its longest prefix that is a subsequence of the
+     * old one.
+     */
     private static int kept(TupleValue old, TupleValue now) {
         // Long sequences share their arrays, so that appending and taking the head are seen in constant time.
         if (now.size() >= old.size() && now.slice(0, old.size()).equals(old)) {

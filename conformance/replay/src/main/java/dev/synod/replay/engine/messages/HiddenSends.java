@@ -53,7 +53,8 @@ final class HiddenSends {
         for (int i = 0; i < record.names().size(); i++) {
             String name = record.names().get(i);
             if (record.values().get(i) instanceof Expr.Literal literal && literal.value() instanceof String text
-                    && !fields.domain().anyMatch(field -> isString(field, name) && isString(fields.apply(field), text))) {
+                    && !fields.domain().anyMatch(field -> isString(field, name)
+                            && isString(fields.apply(field), text))) {
                 return false;
             }
         }
@@ -102,7 +103,8 @@ final class HiddenSends {
         } else if (value instanceof Expr.Bind bind) {
             return readBinding(bind);
         }
-        return variable.equals(engine.variable(value)) || value instanceof Expr.Call call && oldParts.contains(call.symbol());
+        return variable.equals(engine.variable(value))
+                || value instanceof Expr.Call call && oldParts.contains(call.symbol());
     }
 
     private boolean readBinding(Expr.Bind bind) {

@@ -14,9 +14,11 @@ import org.jspecify.annotations.Nullable;
  * Pairs the messages that an event logs with those that a step adds. They agree if these rules hold:
  * <ol>
  * <li>Every added message is logged, and those of one sequence in their order.
- * <li>Every other logged message may have left its channel as it is: it is in a set already, or it replaces an equal one that the
- *     sender has taken from its own bag or sequence. A network that drops messages is exempt from this rule.
- * <li>A logged addressee is the one that the specification names, if it names one. If it names a set, a new message goes to all.
+ * <li>Every other logged message may have left its channel as it is: it is in a set already, or it replaces an equal
+ *     one that the sender has taken from its own bag or sequence. A network that drops messages is exempt from this
+ *     rule.
+ * <li>A logged addressee is the one that the specification names, if it names one. If it names a set, a new message
+ *     goes to all.
  * </ol>
  */
 @NullMarked
@@ -53,7 +55,10 @@ final class Matching {
         }
     }
 
-    /** Returns the copies that an event must log of an added message: one per addressee, unless it logs the message without any. */
+    /**
+     * Returns the copies that an event must log of an added message: one per addressee, unless it logs the message
+     * without any.
+     */
     static List<Added> copies(Channel channel, Channel.Kind kind, Value message, Value sender, List<Send> logged) {
         boolean ordered = kind == Channel.Kind.SEQUENCE;
         List<Value> named = channel.network().addressees(message);
@@ -62,7 +67,8 @@ final class Matching {
         } else if (logged.stream().anyMatch(send -> send.to() == null && send.is(message))) {
             return List.of(new Added(channel, ordered, message, named));
         }
-        return named.stream().map(node -> new Added(channel, ordered && named.size() == 1, message, List.of(node))).toList();
+        return named.stream().map(node -> new Added(channel, ordered && named.size() == 1, message, List.of(node)))
+                .toList();
     }
 
     private boolean pairWithFree(int index) {

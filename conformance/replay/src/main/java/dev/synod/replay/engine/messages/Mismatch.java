@@ -72,7 +72,8 @@ public sealed interface Mismatch {
             Send sent = extra.get(0);
             if (missing.isEmpty()) {
                 boolean isCopy = added.stream().anyMatch(one -> one.isLoggedAs(sent));
-                return "the code sent " + sent + (isCopy ? " more often than the specification" : ", and the specification does not");
+                return "the code sent " + sent
+                        + (isCopy ? " more often than the specification" : ", and the specification does not");
             }
             Added closest = missing.stream().min(Comparator.comparingInt(one -> distance(sent, one))).orElseThrow();
             if (sent.is(closest.message())) {
@@ -87,7 +88,8 @@ public sealed interface Mismatch {
         /** The same message to another node is closest, and then the one with the fewest differing fields. */
         private static int distance(Send sent, Added added) {
             return sent.is(added.message()) ? 0
-                    : 1 + differingFields(sent.message(), added.message()).size() + (added.isAddressedLike(sent) ? 0 : 1);
+                    : 1 + differingFields(sent.message(), added.message()).size()
+                    + (added.isAddressedLike(sent) ? 0 : 1);
         }
 
         private static List<String> differingFields(Value sent, Value expected) {

@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Refutes an event without a search if it omits a message that its action adds in every behaviour.
  *
- * <p>A message that is put on top of a bag or a sequence is always added. One that is put into a set is added if the set cannot have
- * it yet: no initial state has it, no hidden action sends it, and no earlier event has logged it. An earlier event cannot have added
- * it in silence, for that event would have been refused.
+ * <p>A message that is put on top of a bag or a sequence is always added. One that is put into a set is added if the
+ * set cannot have it yet: no initial state has it, no hidden action sends it, and no earlier event has logged it. An
+ * earlier event cannot have added it in silence, for that event would have been refused.
  */
 @NullMarked
 public final class MissingSends {
@@ -71,7 +71,8 @@ public final class MissingSends {
         if (event.details().interrupted()) {
             return (variable, assigned, known) -> false;
         }
-        return (variable, assigned, known) -> check.networks().stream().filter(network -> variable.equals(network.variable()))
+        return (variable, assigned, known) -> check.networks().stream()
+                .filter(network -> variable.equals(network.variable()))
                 .anyMatch(network -> new CertainSends(engine, variable, network.depth(), from, known)
                         .in(assigned.expr(), assigned.context(), List.of()).stream()
                         .anyMatch(certain -> isMissing(certain, network, variable, check.sends(event), sender)));
@@ -79,11 +80,15 @@ public final class MissingSends {
 
     /** Tests the assignments of an action against one event. */
     public interface Assignments {
-        /** Returns whether giving a variable the value of an expression certainly adds a message that the event does not log. */
+        /**
+         * Returns whether giving a variable the value of an expression certainly adds a message that the event does not
+         * log.
+         */
         boolean addUnlogged(Variable variable, Context.Item assigned, Known known);
     }
 
-    private boolean isMissing(CertainSends.Certain certain, Network network, Variable variable, List<Send> logged, Value sender) {
+    private boolean isMissing(CertainSends.Certain certain, Network network, Variable variable, List<Send> logged,
+            Value sender) {
         Channel channel = Channel.of(network, certain.path(), null, ArraySet.EMPTY);
         try {
             return Matching.copies(channel, Channel.Kind.SET, certain.message(), sender, logged).stream()

@@ -63,7 +63,8 @@ public final class Network {
     }
 
     private Function<State, Value> ofState(String text) {
-        Engine engine = parsed("", text, Level.STATE, "The variables are " + String.join(", ", specification.variables().keySet()));
+        Engine engine = parsed("", text, Level.STATE,
+                "The variables are " + String.join(", ", specification.variables().keySet()));
         Definition definition = engine.spec().definition(DEFINITION).orElseThrow();
         Exprs.declared(definition.body()).forEach(symbol -> variables.add(symbol.name()));
         Evaluator evaluator = new Evaluator(engine);
@@ -71,12 +72,14 @@ public final class Network {
     }
 
     private UnaryOperator<Value> ofValue(String parameter, String text) {
-        Engine engine = parsed("(" + parameter + ")", text, Level.CONSTANT, "It may use " + parameter + " and constants");
+        Engine engine = parsed("(" + parameter + ")", text, Level.CONSTANT,
+                "It may use " + parameter + " and constants");
         Definition definition = engine.spec().definition(DEFINITION).orElseThrow();
         Evaluator evaluator = new Evaluator(engine);
         return argument -> {
             Context context = engine.top().bind(definition.parameters().get(0), argument);
-            return evaluator.value(definition.body(), context, specification.unknown(), specification.unknown()).settled();
+            return evaluator.value(definition.body(), context, specification.unknown(), specification.unknown())
+                    .settled();
         };
     }
 
@@ -85,7 +88,8 @@ public final class Network {
         try {
             engine = specification.extended(DEFINITION + parameters + " ==\n" + text + "\n");
         } catch (ResolutionException e) {
-            throw new SpecException("the network's expression " + text + " does not parse: " + Evaluation.message(e) + ". " + remedy);
+            throw new SpecException("the network's expression " + text + " does not parse: " + Evaluation.message(e)
+                    + ". " + remedy);
         }
         if (!engine.spec().definition(DEFINITION).orElseThrow().level().atMost(highest)) {
             throw new SpecException("the network's expression " + text + " is not a "
@@ -97,7 +101,8 @@ public final class Network {
     /** Goes down the initial value, level by level, until it comes to the channels. */
     private void findChannels(Value initial) {
         List<Value> level = List.of(initial);
-        while (declared.depth().isPresent() ? depth() < declared.depth().getAsInt() : level.stream().noneMatch(Network::isChannel)) {
+        while (declared.depth().isPresent() ? depth() < declared.depth().getAsInt()
+                : level.stream().noneMatch(Network::isChannel)) {
             if (!level.stream().allMatch(FunctionValue.class::isInstance)) {
                 throw withoutChannels(initial);
             }
@@ -114,12 +119,14 @@ public final class Network {
     /** A function without a nonzero value is an empty sequence, or an empty bag that may list the possible messages. */
     private static boolean isChannel(Value value) {
         return value instanceof SetValue
-                || value instanceof FunctionValue function && Arrays.stream(function.values()).allMatch(IntValue.of(0)::equals);
+                || value instanceof FunctionValue function
+                && Arrays.stream(function.values()).allMatch(IntValue.of(0)::equals);
     }
 
     private SpecException withoutChannels(Value initial) {
-        return new SpecException("the network " + expression + " starts as " + ValueText.brief(initial) + ", which is not made of sets, "
-                + "empty bags or empty sequences. Name the part that holds the messages, or say with \"depth\" how many keys lead to them");
+        return new SpecException("the network " + expression + " starts as " + ValueText.brief(initial)
+                + ", which is not made of sets, empty bags or empty sequences. Name the part that holds the messages, "
+                + "or say with \"depth\" how many keys lead to them");
     }
 
     /** Returns the variable or expression. */
@@ -176,12 +183,16 @@ public final class Network {
         return nodes;
     }
 
-    /** Returns the keys of a channel that may name its receiver: those that are not the sender. Empty if none names a node. */
+    /**
+     * Returns the keys of a channel that may name its receiver: those that are not the sender. Empty if none names a
+     * node.
+     */
     List<Value> receivers(List<Value> path, Value sender) {
         List<Value> nodes = new ArrayList<>();
         for (int i = 0; i < path.size(); i++) {
             if (!fieldKeys.get(i)) {
-                nodes.addAll(path.get(i) instanceof TupleValue pair ? Arrays.asList(pair.values()) : List.of(path.get(i)));
+                nodes.addAll(path.get(i) instanceof TupleValue pair ? Arrays.asList(pair.values())
+                        : List.of(path.get(i)));
             }
         }
         nodes.removeIf(node -> !Send.isScalar(node));

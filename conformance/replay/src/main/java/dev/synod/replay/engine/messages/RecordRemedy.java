@@ -13,7 +13,10 @@ public final class RecordRemedy {
     private RecordRemedy() {
     }
 
-    /** Returns a sentence to append if the logged record only lacks one field, whose value is a string; otherwise nothing. */
+    /**
+     * Returns a sentence to append if the logged record only lacks one field, whose value is a string; otherwise
+     * nothing.
+     */
     public static String of(Value logged, Value expected) {
         if (!(logged instanceof FunctionValue given && expected instanceof FunctionValue record)
                 || !given.domain().allMatch(field -> given.apply(field).equals(record.get(field)))) {

@@ -15,9 +15,13 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 record Send(@Nullable Value to, Value message) {
-    /** Returns whether two values name one node. A log has strings where the specification may have numbers or model values. */
+    /**
+     * Returns whether two values name one node. A log has strings where the specification may have numbers or model
+     * values.
+     */
     static boolean isSameNode(Value one, Value other) {
-        return one.equals(other) || one.kind() != other.kind() && isScalar(one) && isScalar(other) && name(one).equals(name(other));
+        return one.equals(other) || one.kind() != other.kind() && isScalar(one) && isScalar(other)
+                && name(one).equals(name(other));
     }
 
     static boolean isScalar(Value value) {

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** Checks the messages of the events of one trace against the networks that its header names. */
 @NullMarked
 public final class SendCheck {
+    private static final String UNCHECKED = "the sent messages are not checked, because ";
+
     private final LoadedSpecification specification;
     private final List<Named> named = new ArrayList<>();
     private final Set<String> notes = new LinkedHashSet<>();
@@ -53,10 +55,11 @@ public final class SendCheck {
             rest.removeAll(network.excluded());
             if (rest.size() == 1) {
                 named.add(new Named(network, rest.get(0)));
+            } else if (rest.isEmpty()) {
+                notes.add(UNCHECKED + "no variable is left to be the network");
             } else {
-                notes.add("the sent messages are not checked, because " + (rest.isEmpty() ? "no variable is left to be the network"
-                        : "any of " + String.join(", ", rest) + " may be the network. If some are history variables, name them "
-                                + "in the provider's history()"));
+                notes.add(UNCHECKED + "any of " + String.join(", ", rest) + " may be the network. If some are history "
+                        + "variables, name them in the provider's history()");
             }
         }
     }
@@ -78,8 +81,9 @@ public final class SendCheck {
                 if (one.declared().expression().isPresent()) {
                     throw e;
                 }
-                // The runtime has guessed this network, and the user may validate its trace against a specification of another form.
-                notes.add("the sent messages are not checked, because " + e.getMessage());
+                // The runtime has guessed this network, and the user may validate its trace against a specification of
+                // another form.
+                notes.add(UNCHECKED + e.getMessage());
             }
         }
         drops = found.stream().anyMatch(network -> network.declared().drops());
@@ -120,7 +124,10 @@ public final class SendCheck {
         return networks().stream().anyMatch(network -> network.reads(variable));
     }
 
-    /** Returns the variables that are networks; null if some network is computed, so that nothing is known of its changes. */
+    /**
+     * Returns the variables that are networks; null if some network is computed, so that nothing is known of its
+     * changes.
+     */
     public @Nullable List<Variable> variables() {
         List<Variable> variables = new ArrayList<>();
         for (Named one : named) {
@@ -136,15 +143,19 @@ public final class SendCheck {
     /** Notes what an event logs that cannot be checked. */
     public void note(TraceEvent event) {
         if (!headerHasNetwork && !event.sent().isEmpty()) {
-            notes.add("the sent messages are not checked, because the header names no network. To check them, name the "
+            notes.add(UNCHECKED + "the header names no network. To check them, name the "
                     + "specification's variable: \"network\" in the header, or network(variable) with Tracer");
         } else if (lacksAddressees() && event.sent().stream().anyMatch(sent -> !sent.to().isEmpty())) {
-            notes.add("the addressees of the sent messages are not checked. To check them, say whom a message m is for: "
-                    + "\"network\":{\"is\":...,\"to\":\"m.dest\"}, or network(variable, \"m.dest\") with Tracer");
+            notes.add("the addressees of the sent messages are not checked. To check them, say whom a message m "
+                    + "is for: \"network\":{\"is\":...,\"to\":\"m.dest\"}, "
+                    + "or network(variable, \"m.dest\") with Tracer");
         }
     }
 
-    /** Only a network that the user has named counts: the runtime always logs addressees, whether or not they can be checked. */
+    /**
+     * Only a network that the user has named counts: the runtime always logs addressees, whether or not they can be
+     * checked.
+     */
     private boolean lacksAddressees() {
         for (Network network : networks()) {
             if (network.hasAddressees() || network.declared().expression().isEmpty()) {

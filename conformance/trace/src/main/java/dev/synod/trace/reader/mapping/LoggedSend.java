@@ -34,7 +34,8 @@ public record LoggedSend(Condition when, @Nullable Place each, @Nullable Place t
         Map<String, Place> fields = new LinkedHashMap<>();
         for (Map.Entry<String, JsonNode> field
                 : text.entries(json.path("fields"), here + "/fields", "an object that maps fields to pointers")) {
-            fields.put(field.getKey(), text.place(field.getValue(), here + "/fields/" + field.getKey(), ValueType.Any.ANY));
+            fields.put(field.getKey(),
+                    text.place(field.getValue(), here + "/fields/" + field.getKey(), ValueType.Any.ANY));
         }
         return new LoggedSend(rules.when(json, here), place(json, here, "each", text), place(json, here, "to", text),
                 place(json, here, "m", text), fields);
@@ -47,7 +48,8 @@ public record LoggedSend(Condition when, @Nullable Place each, @Nullable Place t
     /** Returns the places of a record that are read. */
     Stream<Place> places() {
         return each != null ? Stream.of(each)
-                : Stream.of(Stream.ofNullable(to), Stream.ofNullable(message), fields.values().stream()).flatMap(all -> all);
+                : Stream.of(Stream.ofNullable(to), Stream.ofNullable(message), fields.values().stream())
+                .flatMap(all -> all);
     }
 
     /** Returns the messages of a record. */
@@ -70,9 +72,12 @@ public record LoggedSend(Condition when, @Nullable Place each, @Nullable Place t
         return messages;
     }
 
-    /** Returns the message at the places; none if an optional one is absent, or if it goes to an empty array of nodes. */
+    /**
+     * Returns the message at the places; none if an optional one is absent, or if it goes to an empty array of nodes.
+     */
     private List<SentMessage> one(JsonNode json, long line, StepMapper values) {
-        Value content = message != null ? values.value(message, json, line, "sent ", "message") : partial(json, line, values);
+        Value content = message != null ? values.value(message, json, line, "sent ", "message")
+                : partial(json, line, values);
         if (content == null) {
             return List.of();
         }
