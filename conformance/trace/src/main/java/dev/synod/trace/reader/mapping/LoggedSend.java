@@ -83,7 +83,9 @@ public record LoggedSend(Condition when, @Nullable Place each, @Nullable Place t
         }
         List<Value> addressees = new ArrayList<>();
         if (to != null && to.in(json).isArray()) {
-            to.in(json).forEach(node -> addressees.add(values.read(to, node, line)));
+            for (JsonNode node : to.in(json)) {
+                addressees.add(values.read(to, node, line));
+            }
             if (addressees.isEmpty()) {
                 return List.of();
             }
