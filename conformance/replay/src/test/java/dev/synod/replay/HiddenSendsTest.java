@@ -94,7 +94,7 @@ class HiddenSendsTest {
                             .mapToObj(k -> "{'m':" + k + "}")
                             .collect(Collectors.joining(",")));
         }
-        return trace.replay().verdict();
+        return (limits.candidates() == 1 ? trace.fromFile() : trace).replay().verdict();
     }
 
     @Test
@@ -138,7 +138,7 @@ class HiddenSendsTest {
         for (int n = 1; n <= 30; n++) {
             trace.event("a", "Post", null, "{'posted':" + n + "}").sent("{'m':{'type':'Note','n':" + n + "}}");
         }
-        return trace.limits(new ReplayLimits(200, 1_000_000, 8)).event("a", "Post", null, "{'posted':31}");
+        return trace.fromFile().limits(new ReplayLimits(200, 1_000_000, 8)).event("a", "Post", null, "{'posted':31}");
     }
 
     @Test

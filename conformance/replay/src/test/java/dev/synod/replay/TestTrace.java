@@ -34,6 +34,7 @@ final class TestTrace {
     private ReplayLimits limits = ReplayLimits.DEFAULT;
     private UnaryOperator<Replayer> with = UnaryOperator.identity();
     private boolean changed;
+    private boolean fromFile;
 
     private TestTrace(Path module, String text) {
         this.module = module;
@@ -112,6 +113,12 @@ final class TestTrace {
         return this;
     }
 
+    /** Replays from a file beside the module. Only a file is read again, in the search for one behaviour. */
+    TestTrace fromFile() {
+        fromFile = true;
+        return this;
+    }
+
     /** Adds keys to the last event. */
     TestTrace keys(String json) {
         String last = events.remove(events.size() - 1);
@@ -136,6 +143,13 @@ final class TestTrace {
         events.forEach(e -> text.append(e).append('\n'));
         text.append("{'end':true,'events':").append(events.size()).append("}\n");
         byte[] bytes = text.toString().replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        if (fromFile) {
+            try {
+                return replayer().replay(Files.write(module.resolveSibling("trace.ndjson"), bytes));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
         try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(bytes), "trace")) {
             if (changed) {
                 try (Replayer loaded = fresh()) {

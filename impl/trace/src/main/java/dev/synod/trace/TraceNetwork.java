@@ -159,7 +159,7 @@ public final class TraceNetwork {
         return Value.tup(networks.stream().<Value>map(network -> new Value.Rec(network.keys)).toList());
     }
 
-    /** Writes a header's key {@code network} in its shortest form; nothing if there is no network. */
+    /** Writes a header's key "network" in its shortest form; nothing if there is no network. */
     static void write(JsonText json, List<TraceNetwork> networks) {
         if (networks.size() == 1) {
             json.field("network");
