@@ -31,6 +31,12 @@ interface Environment<M> {
     /** Lets a node come back at a time, unless nodes never do. */
     void restartAt(long time, String node);
 
+    /** Runs a handler of a node on the calling thread. */
+    void inHandler(String node, Runnable handler);
+
+    /** Notes that a node which has crashed would have sent a message. */
+    void dropped(String from);
+
     Tracer.Step step(String node, String action);
 
     /** Returns a step that is not recorded. */

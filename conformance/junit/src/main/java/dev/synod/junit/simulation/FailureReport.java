@@ -9,16 +9,20 @@ import dev.synod.tlc.Words;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.opentest4j.AssertionFailedError;
 
 /** Keeps the files of a failed run, and writes the message of the test's failure. */
 @NullMarked
 final class FailureReport {
     private final Finding finding;
+    private final @Nullable ObjectNode simulation;
     private final Path traceFile;
 
-    FailureReport(Finding finding) {
+    /** Takes, beside the finding, the messages, times and faults of its run; null if these are not known. */
+    FailureReport(Finding finding, @Nullable ObjectNode simulation) {
         this.finding = finding;
+        this.simulation = simulation;
         String name = "simulation-" + Integer.toHexString(finding.trace().hashCode()) + ".ndjson";
         this.traceFile = TraceReplay.traces().resolve(name);
     }
@@ -48,15 +52,21 @@ final class FailureReport {
         }
     }
 
-    /** The events of a stalled run break no rule, so its header says what is wrong, for the pages that show it. */
+    /** Adds to the header what pages show of the run. The events of a stall break no rule, so it says what is wrong. */
     private String traceToKeep() throws IOException {
-        if (!finding.reason().equals(Finding.NO_PROGRESS)) {
+        boolean isStall = finding.reason().equals(Finding.NO_PROGRESS);
+        if (!isStall && simulation == null) {
             return finding.trace();
         }
         int end = finding.trace().indexOf('\n');
         ObjectNode header = (ObjectNode) new ObjectMapper().readTree(finding.trace().substring(0, end));
         ObjectNode source = header.get("source") instanceof ObjectNode present ? present : header.putObject("source");
-        source.put("failure", finding.reason() + "\n" + finding.details());
+        if (isStall) {
+            source.put("failure", finding.reason() + "\n" + finding.details());
+        }
+        if (simulation != null) {
+            source.set("simulation", simulation);
+        }
         return header + finding.trace().substring(end);
     }
 

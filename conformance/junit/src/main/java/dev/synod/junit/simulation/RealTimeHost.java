@@ -90,7 +90,7 @@ final class RealTimeHost<M> extends NodeHost<M> {
             if (node != null && next.isUp()) {
                 LIFE_OF_THREAD.set(next);
                 started = next;
-                failOnException(node::start);
+                failOnException(() -> environment.inHandler(name(), node::start));
             }
         });
     }
@@ -107,7 +107,7 @@ final class RealTimeHost<M> extends NodeHost<M> {
             }
             handling = owner;
             try {
-                code.accept(Objects.requireNonNull(adapter));
+                environment.inHandler(name(), () -> code.accept(Objects.requireNonNull(adapter)));
             } catch (Exception | Error e) {
                 if (owner.isUp() || e instanceof VirtualMachineError) {
                     environment.fail(e);
@@ -214,6 +214,7 @@ final class RealTimeHost<M> extends NodeHost<M> {
             boolean inHandler = handlers.isCurrent() && owner.equals(handling);
             synchronized (lock) {
                 if (!owner.isUp()) {
+                    environment.dropped(name());
                     return;
                 }
                 // A start is not cut short, so that the adapter is never asked to stop half of a node.

@@ -13,10 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param stall    what is known, if it had to make progress and did not
  * @param notes    rows that may explain a failure
  * @param tasks    how many tasks it had, as a measure of its cost
+ * @param end      the time at which it ended
+ * @param details  null unless they were asked for
  */
 @NullMarked
 record Run(Schedule schedule, String trace, List<Long> times, @Nullable Throwable thrown, @Nullable Stall stall,
-        StepHistory history, List<String> notes, long tasks) {
+        StepHistory history, List<String> notes, long tasks, long end, @Nullable RunDetails details) {
     /**
      * A lack of progress.
      *

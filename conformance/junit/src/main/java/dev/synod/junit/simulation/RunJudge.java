@@ -11,6 +11,7 @@ import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.trace.reader.TraceReader;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -70,9 +71,20 @@ final class RunJudge {
                     .forEach(warning -> System.out.println(TRACE + ": ok, " + warning));
             return new Judged(result, null);
         }
-        List<String> lines = TraceText.of(validated, "synod replay " + TRACE, false);
+        List<String> lines = new ArrayList<>(TraceText.of(validated, "synod replay " + TRACE, false));
+        site(run, result).ifPresent(site -> lines.add(1, "  code      " + site));
         String details = OptionNames.REPLAYER.in(String.join("\n", lines)) + notes(run, result, schedule);
         return new Judged(result, new Finding(reason, schedule, details, run.trace(), null));
+    }
+
+    /** Returns the code that logged the rejected step, if that is known. */
+    private static Optional<String> site(Run run, ReplayResult result) {
+        RunDetails details = run.details();
+        if (details == null || !(result.verdict() instanceof Verdict.Diverged)) {
+            return Optional.empty();
+        }
+        // The trace also has a header and a footer.
+        return details.site(result.events(), run.trace().lines().count() - 2);
     }
 
     /** Returns the finding of a run's stall, without validating its trace; null if it has none. */

@@ -10,12 +10,13 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The system under test, and what is the same in all its runs.
  *
- * @param firstSlot the first slot of the nodes' logs, if they have such
- * @param restarts  whether a node comes back after a crash
- * @param <M>       the messages
+ * @param firstSlot    the first slot of the nodes' logs, if they have such
+ * @param restarts     whether a node comes back after a crash
+ * @param logsMessages whether the trace names a network
+ * @param <M>          the messages
  */
 @NullMarked
 record Setup<M>(Tracer.Description trace, List<String> nodes, Function<Host<M>, ? extends SimulatedNode<M>> factory,
         FaultDraws draws, NetworkKind network, ProgressOptions progress, long firstSlot, boolean restarts,
-        boolean realTime) {
+        boolean realTime, boolean logsMessages) {
 }

@@ -1,5 +1,6 @@
 package dev.synod.junit.simulation;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.junit.simulation.RunJudge.Judged;
 import dev.synod.junit.simulation.Schedule.Event;
 import dev.synod.junit.support.SpecPaths;
@@ -59,7 +60,9 @@ public final class SimulationTest<M> implements AutoCloseable {
     private boolean restarts = true;
     private boolean realTime;
     private boolean steered;
-    private @Nullable Map<String, Value> constants;
+    private @Nullable TraceHeader describedHeader;
+    /** The last run that has collected its details for a failure. */
+    private @Nullable Run detailed;
     private Set<String> unseen = Set.of();
     /** The header of the last trace that has passed. */
     private @Nullable TraceHeader validatedHeader;
@@ -227,16 +230,20 @@ public final class SimulationTest<M> implements AutoCloseable {
         return first instanceof Value.Int slot ? slot.value() : 1;
     }
 
-    /** A description shows its constants only in a trace. */
     private Map<String, Value> constants() {
-        if (constants == null) {
+        return describedHeader().constants();
+    }
+
+    /** A description shows its header only in a trace. */
+    private TraceHeader describedHeader() {
+        if (describedHeader == null) {
             ByteArrayOutputStream empty = new ByteArrayOutputStream();
             TracerWatch.unwatched(() -> description.to(empty)).close();
             try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(empty.toByteArray()), RunJudge.TRACE)) {
-                constants = reader.header().constants();
+                describedHeader = reader.header();
             }
         }
-        return constants;
+        return describedHeader;
     }
 
     /** Sets the time of a run, without the wait for progress; ten seconds by default. */
@@ -340,7 +347,7 @@ public final class SimulationTest<M> implements AutoCloseable {
 
     /** Makes the run of a schedule, and returns why it fails, if it does. */
     public Optional<Finding> run(Schedule schedule) {
-        Run run = simulate(schedule);
+        Run run = simulateInDetail(schedule, RandomFaults.none(), null);
         return difference(run).or(() -> Optional.ofNullable(judge(run).finding()));
     }
 
@@ -397,7 +404,8 @@ public final class SimulationTest<M> implements AutoCloseable {
                 lastFault, restarts ? null : mortal(schedule));
         LeaderIsolation aimed = LeaderIsolation.draw(nodes, start, lastFault, requestRate > 0 ? isolation : 0,
                 chance.split("(isolation)"));
-        return new Simulator<>(setup(), schedule, random, aimed).run();
+        // A run in virtual time is made again for its details, if it fails.
+        return realTime ? simulateInDetail(schedule, random, aimed) : new Simulator<>(setup(), schedule, random, aimed, null).run();
     }
 
     /** Returns the nodes that may stop for ever: those outside the healthy quorum, or else a minority, or one of two. */
@@ -425,11 +433,18 @@ public final class SimulationTest<M> implements AutoCloseable {
 
     private Setup<M> setup() {
         ProgressOptions options = Objects.requireNonNullElse(progress, ProgressOptions.DEFAULT);
-        return new Setup<>(description, nodes, factory, faults, network, options, firstSlot(), restarts, realTime);
+        return new Setup<>(description, nodes, factory, faults, network, options, firstSlot(), restarts, realTime,
+                !describedHeader().networks().isEmpty());
     }
 
     private Run simulate(Schedule schedule) {
-        return new Simulator<>(setup(), schedule, RandomFaults.none(), null).run();
+        return new Simulator<>(setup(), schedule, RandomFaults.none(), null, null).run();
+    }
+
+    private Run simulateInDetail(Schedule schedule, RandomFaults random, @Nullable LeaderIsolation aimed) {
+        Run run = new Simulator<>(setup(), schedule, random, aimed, new RunDetails()).run();
+        detailed = run;
+        return run;
     }
 
     private Judged judge(Run run) {
@@ -481,7 +496,16 @@ public final class SimulationTest<M> implements AutoCloseable {
         // A finding has no component for the rule. A stalled run breaks none, and is long.
         boolean hasNoRule = List.of(Finding.UNDECIDED, Finding.NO_PROGRESS, RunJudge.TOO_BUSY).contains(finding.reason());
         String rule = hasNoRule ? "" : judge.validate(finding.trace()).rule();
-        return new FailureReport(finding).failure(rule, noteOnDeafNodes(finding), origin, !realTime);
+        return new FailureReport(finding, simulationOf(finding)).failure(rule, noteOnDeafNodes(finding), origin, !realTime);
+    }
+
+    /** Returns the messages, times and faults of a finding's run; null if that has not collected them. */
+    private @Nullable ObjectNode simulationOf(Finding finding) {
+        Run run = detailed;
+        if (run == null || run.details() == null || !run.trace().equals(finding.trace())) {
+            return null;
+        }
+        return run.details().json(nodes, run.schedule(), run.times(), run.end(), restarts);
     }
 
     /** Releases the specification. */

@@ -1,10 +1,12 @@
 package dev.synod.junit.simulation;
 
+import dev.synod.junit.simulation.RunDetails.Fate;
 import dev.synod.junit.simulation.Schedule.Event;
 import dev.synod.junit.simulation.Schedule.Kind;
 import dev.synod.runtime.system.Chance;
 import dev.synod.trace.Tracer;
 import dev.synod.trace.TracerWatch;
+import dev.synod.trace.Value;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -38,6 +40,7 @@ final class Simulator<M> implements Environment<M> {
     private final Schedule given;
     private final RandomFaults random;
     private final @Nullable LeaderIsolation isolation;
+    private final @Nullable RunDetails details;
     private final Agenda agenda = new Agenda();
     private final RealClock realClock = new RealClock();
     private final Map<String, NodeHost<M>> nodes = new LinkedHashMap<>();
@@ -53,12 +56,14 @@ final class Simulator<M> implements Environment<M> {
     private final List<String> notes = new ArrayList<>();
     private final ByteArrayOutputStream trace = new ByteArrayOutputStream();
     private final Tracer tracer;
+    private final StepLog<M> steps;
     private volatile @Nullable Throwable failure;
     private long end;
     private long now;
     private int requests;
 
-    Simulator(Setup<M> setup, Schedule given, RandomFaults random, @Nullable LeaderIsolation isolation) {
+    Simulator(Setup<M> setup, Schedule given, RandomFaults random, @Nullable LeaderIsolation isolation,
+            @Nullable RunDetails details) {
         for (Event event : given.events()) {
             if (!setup.nodes().containsAll(event.names())) {
                 throw new IllegalArgumentException(
@@ -70,6 +75,7 @@ final class Simulator<M> implements Environment<M> {
         this.end = given.end();
         this.random = random;
         this.isolation = isolation;
+        this.details = details;
         Event healthy = given.healthy().orElse(null);
         this.phase = healthy == null ? null : new HealthyPhase(setup, given, healthy, () -> askOutsiders(healthy));
         this.latest = healthy == null ? given.end() : Math.max(given.end(), healthy.time() + healthy.duration());
@@ -77,6 +83,7 @@ final class Simulator<M> implements Environment<M> {
         this.sendFaults = new SendFaults(random, happened, setup.realTime());
         this.deliveries = new Deliveries(setup.network(), setup.nodes().size());
         this.tracer = TracerWatch.unwatched(() -> setup.trace().to(trace));
+        this.steps = new StepLog<>(tracer, setup.logsMessages(), this::logged);
     }
 
     Run run() {
@@ -105,7 +112,7 @@ final class Simulator<M> implements Environment<M> {
         Schedule schedule = new Schedule(given.seed(), thrown == null || setup.realTime() ? given.end() : now, events);
         Run.Stall stall = phase == null || reason != null ? null : phase.stall(history, requests);
         return new Run(schedule, trace.toString(StandardCharsets.UTF_8), List.copyOf(times), reason, stall, history,
-                notes, agenda.added());
+                notes, agenda.added(), now, details);
     }
 
     private void runInVirtualTime() {
@@ -264,19 +271,41 @@ final class Simulator<M> implements Environment<M> {
         long usualDelay = phase == null || now < phase.start() ? planned : phase.delay(from, to, planned, chance);
         boolean hurries = isIsolating() && !from.equals(to) && links.connects(from, to);
         List<Event> faults = hurries ? sendFaults.hurried(link, now) : sendFaults.ofMessage(link, now, usualDelay);
-        Runnable delivery = () -> {
-            if (host(to).isUp() && links.connects(from, to)) {
-                host(to).handle(adapter -> adapter.receive(from, message));
-            }
-        };
+        RunDetails.Copy original = copy(from, to, message, false);
         if (faults.stream().noneMatch(fault -> fault.kind() == Kind.LOSE)) {
             long delay = faults.stream().filter(fault -> fault.kind() == Kind.DELAY).map(Event::duration).findFirst()
                     .orElse(usualDelay);
+            Runnable delivery = () -> deliver(from, to, message, original);
             at(departure + Math.max(1, delay),
                     deliveries.send(setup.nodes().indexOf(from), setup.nodes().indexOf(to), delivery));
+        } else if (original != null) {
+            original.ends(Fate.LOST);
         }
-        faults.stream().filter(fault -> fault.kind() == Kind.DUPLICATE)
-                .forEach(fault -> at(departure + Math.max(1, fault.duration()), delivery));
+        for (Event fault : faults) {
+            if (fault.kind() == Kind.DUPLICATE) {
+                RunDetails.Copy duplicate = copy(from, to, message, true);
+                at(departure + Math.max(1, fault.duration()), () -> deliver(from, to, message, duplicate));
+            }
+        }
+    }
+
+    private RunDetails.@Nullable Copy copy(String from, String to, M message, boolean isDuplicate) {
+        return details == null ? null : details.sent(from, to, message, now, isDuplicate);
+    }
+
+    private void deliver(String from, String to, M message, RunDetails.@Nullable Copy copy) {
+        Fate fate = Fate.DELIVERED;
+        if (!links.connects(from, to)) {
+            fate = Fate.CUT;
+        } else if (!host(to).isUp()) {
+            fate = Fate.DOWN;
+        }
+        if (copy != null) {
+            copy.arrives(fate, now);
+        }
+        if (fate == Fate.DELIVERED) {
+            host(to).handle(adapter -> adapter.receive(from, message));
+        }
     }
 
     // -- what the hosts call -----------------------------------------------------------------------------------------
@@ -307,9 +336,29 @@ final class Simulator<M> implements Environment<M> {
             throw misused(from + " sends to " + to + ", but the nodes are " + setup.nodes() + ".");
         }
         history.sent(from, now(), to, message);
-        links.departure(from, to, now).ifPresent(time -> transmit(from, to, message, time));
+        steps.sent(from, to, message);
+        OptionalLong departure = links.departure(from, to, now);
+        if (departure.isPresent()) {
+            transmit(from, to, message, departure.getAsLong());
+        } else if (details != null) {
+            details.sent(from, to, message, now, false).ends(Fate.CUT);
+        }
         Event crash = mayCrash && !isIsolating() ? sendFaults.crashAfter(from, now).orElse(null) : null;
-        return crash == null ? OptionalLong.empty() : OptionalLong.of(links.endOf(crash));
+        if (crash == null) {
+            return OptionalLong.empty();
+        }
+        steps.interrupted(from);
+        return OptionalLong.of(links.endOf(crash));
+    }
+
+    @Override
+    public void dropped(String from) {
+        steps.interrupted(from);
+    }
+
+    @Override
+    public void inHandler(String node, Runnable handler) {
+        steps.inHandler(node, handler);
     }
 
     @Override
@@ -326,11 +375,14 @@ final class Simulator<M> implements Environment<M> {
 
     @Override
     public Tracer.Step step(String node, String action) {
-        return tracer.step(action).at(node)
-                .whenLogged(arguments -> logged(new StepHistory.Step(node, now(), action, arguments)));
+        return steps.step(node, action);
     }
 
-    private synchronized void logged(StepHistory.Step step) {
+    private synchronized void logged(String node, String action, Map<String, Value> arguments) {
+        StepHistory.Step step = new StepHistory.Step(node, now(), action, arguments);
+        if (details != null) {
+            details.logged();
+        }
         times.add(step.time());
         history.logged(step);
         if (phase != null) {

@@ -38,7 +38,7 @@ final class VirtualHost<M> extends NodeHost<M> {
         handling = true;
         boolean crashed;
         try {
-            code.accept(Objects.requireNonNull(adapter));
+            environment.inHandler(name(), () -> code.accept(Objects.requireNonNull(adapter)));
         } catch (Exception | Error e) {
             if (!halted || e instanceof VirtualMachineError) {
                 throw e;
@@ -88,9 +88,11 @@ final class VirtualHost<M> extends NodeHost<M> {
     @Override
     public void send(String to, M message) {
         requireOwnThread();
-        if (halted && handling) {
-            throw new Crash();
-        } else if (halted) {
+        if (halted) {
+            environment.dropped(name());
+            if (handling) {
+                throw new Crash();
+            }
             return;
         }
         // Only a handler can be interrupted, and not the adapter's constructor.

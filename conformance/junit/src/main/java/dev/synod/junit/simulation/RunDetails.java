@@ -1,0 +1,127 @@
+package dev.synod.junit.simulation;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.junit.simulation.Schedule.Event;
+import dev.synod.junit.simulation.Schedule.Kind;
+import dev.synod.trace.Printable;
+import dev.synod.trace.Tracer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a failure shows of a run beyond its trace: the fate of each message, and the code that logged each step. Only
+ * runs that may be reported collect this.
+ */
+@NullMarked
+final class RunDetails {
+    private static final int LONGEST_TEXT = 160;
+    /** A long stall has tens of thousands of heartbeats, which no page could show. */
+    private static final int MOST_MESSAGES = 2_500;
+    private static final int MOST_AFTER_THE_FAULTS = 1_000;
+    /** The call of log() is often in a helper, so its caller is kept too. */
+    private static final int FRAMES = 2;
+
+    /** What has become of a message. */
+    enum Fate { PENDING, DELIVERED, LOST, CUT, DOWN }
+
+    /** One copy of a message. */
+    final class Copy {
+        private final ObjectNode json = JsonNodeFactory.instance.objectNode();
+        private final long sent;
+
+        private Copy(long sent) {
+            this.sent = sent;
+        }
+
+        void ends(Fate fate) {
+            json.put("fate", fate.name().toLowerCase(Locale.ROOT));
+        }
+
+        /** Notes that it has reached its receiver, who takes it or not. */
+        void arrives(Fate fate, long time) {
+            ends(fate);
+            json.put("arrived", time).put("arrivedAfter", sites.size()).put("arrival", ++arrivals);
+        }
+    }
+
+    private final List<Copy> copies = new ArrayList<>();
+    private final List<String> sites = new ArrayList<>();
+    private int arrivals;
+
+    /** Notes a step that the calling thread has logged. */
+    void logged() {
+        sites.add(StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).walk(stack -> stack
+                .dropWhile(frame -> isOwn(frame.getDeclaringClass())).limit(FRAMES)
+                .filter(frame -> !isOwn(frame.getDeclaringClass()))
+                .map(frame -> frame.getClassName() + "." + frame.getMethodName() + "(" + frame.getFileName() + ":"
+                        + frame.getLineNumber() + ")")
+                .collect(Collectors.joining(", called from "))));
+    }
+
+    private static boolean isOwn(Class<?> type) {
+        boolean isOfThisLibrary = Objects.equals(type.getProtectionDomain().getCodeSource(),
+                RunDetails.class.getProtectionDomain().getCodeSource());
+        return isOfThisLibrary && type.getPackageName().equals(RunDetails.class.getPackageName())
+                || type.getNestHost().equals(Tracer.class) || type.getPackageName().startsWith("java.");
+    }
+
+    /** Returns the code that logged a step, counted from 0, if the trace has so many events and no others. */
+    Optional<String> site(long step, long events) {
+        // An uncertain or reserved step is not noted in its place, and would shift the others.
+        if (sites.size() != events || step >= events) {
+            return Optional.empty();
+        }
+        return Optional.of(sites.get((int) step)).filter(site -> !site.isEmpty());
+    }
+
+    Copy sent(String from, String to, @Nullable Object message, long time, boolean isDuplicate) {
+        Copy copy = new Copy(time);
+        copy.json.put("from", from).put("to", to).put("text", Printable.line(String.valueOf(message), LONGEST_TEXT))
+                .put("sent", time).put("sentAfter", sites.size());
+        if (isDuplicate) {
+            copy.json.put("duplicate", true);
+        }
+        copy.ends(Fate.PENDING);
+        copies.add(copy);
+        return copy;
+    }
+
+    /** Returns the record {@code source.simulation} of a kept trace, which formats.md describes. */
+    ObjectNode json(List<String> nodes, Schedule schedule, List<Long> times, long end, boolean restarts) {
+        ObjectNode run = JsonNodeFactory.instance.objectNode();
+        nodes.forEach(run.putArray("nodes")::add);
+        times.forEach(run.putArray("times")::add);
+        run.put("end", end);
+        schedule.healthy().ifPresent(healthy -> run.put("faultsEnd", healthy.time()));
+
+        long faultsEnd = schedule.healthy().map(Event::time).orElse(Long.MAX_VALUE);
+        int underFaults = (int) copies.stream().filter(copy -> copy.sent < faultsEnd).count();
+        int last = Math.min(copies.size(), underFaults + MOST_AFTER_THE_FAULTS);
+        List<Copy> shown = copies.subList(Math.max(0, last - MOST_MESSAGES), last);
+        run.put("omitted", copies.size() - shown.size());
+        ArrayNode messages = run.putArray("messages");
+        shown.forEach(copy -> messages.add(copy.json));
+
+        ArrayNode faults = run.putArray("faults");
+        LinkFaults links = new LinkFaults(schedule);
+        for (Event event : schedule.events()) {
+            LastingEvent lasting = event.lasting();
+            if (event.kind() == Kind.CRASH || event.kind() == Kind.PARTITION && lasting != LastingEvent.HEALTHY) {
+                boolean isForEver = event.kind() == Kind.CRASH && !restarts;
+                ObjectNode fault = faults.addObject();
+                fault.put("kind", lasting == null ? event.kind().name().toLowerCase(Locale.ROOT) : lasting.word());
+                event.names().forEach(fault.putArray("nodes")::add);
+                fault.put("from", event.time()).put("until", isForEver ? end : Math.min(end, links.endOf(event)));
+            }
+        }
+        return run;
+    }
+}
