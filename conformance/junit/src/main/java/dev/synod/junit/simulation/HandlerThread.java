@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class HandlerThread {
+    private static final long SHORT_WAIT = 100;
+
     /** Reports to a run while that lasts. A library's shared threads, and so the group, may outlive the run. */
     private static final class Group extends ThreadGroup {
         private volatile @Nullable BiConsumer<Thread, Throwable> onException;
@@ -80,7 +82,10 @@ final class HandlerThread {
     boolean close(long limit) throws InterruptedException {
         closed = true;
         LockSupport.unpark(thread);
-        thread.join(limit);
+        // Counting short waits keeps a pause of the whole JVM from using up the limit.
+        for (long waited = 0; waited < limit && thread.isAlive(); waited += SHORT_WAIT) {
+            thread.join(SHORT_WAIT);
+        }
         return !thread.isAlive();
     }
 

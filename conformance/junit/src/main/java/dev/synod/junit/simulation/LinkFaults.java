@@ -11,11 +11,19 @@ import org.jspecify.annotations.NullMarked;
 /** The partitions and one-way faults of a run: which links carry messages at a time. */
 @NullMarked
 final class LinkFaults {
+    /** Later than any run ends, with room to add a delay. */
+    private static final long FOR_EVER = Long.MAX_VALUE / 2;
+
     private final List<Event> partitions = new ArrayList<>();
     private final List<Event> oneWay;
     private final long healthyFrom;
+    /** An outsider's fault that lasts until this time lasts through all further waits. */
+    private final long lastsFrom;
 
-    LinkFaults(Schedule schedule) {
+    /** Takes, beside the schedule, whether the wait for progress may be repeated. */
+    LinkFaults(Schedule schedule, boolean mayWaitAgain) {
+        long endOfWait = schedule.healthy().map(healthy -> healthy.time() + healthy.duration()).orElse(FOR_EVER);
+        lastsFrom = mayWaitAgain ? Math.max(endOfWait, schedule.end()) : Long.MAX_VALUE;
         oneWay = schedule.events().stream().filter(event -> event.lasting() != null).toList();
         healthyFrom = schedule.healthy().map(Event::time).orElse(Long.MAX_VALUE);
     }
@@ -27,7 +35,10 @@ final class LinkFaults {
     /** Returns when a fault ends. The healthy phase ends all that began before it. */
     long endOf(Event fault) {
         long planned = fault.time() + fault.duration();
-        return fault.time() < healthyFrom ? Math.min(planned, healthyFrom) : planned;
+        if (fault.time() < healthyFrom) {
+            return Math.min(planned, healthyFrom);
+        }
+        return planned >= lastsFrom ? FOR_EVER : planned;
     }
 
     void split(Event partition) {

@@ -2,6 +2,7 @@ package dev.synod.junit.simulation;
 
 import dev.synod.trace.Tracer;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -9,6 +10,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +40,11 @@ final class RealTimeHost<M> extends NodeHost<M> {
     /** The life whose message, request or task is being handled; null between these, and while it starts or stops. */
     private volatile @Nullable Life handling;
     /** The last life for which the adapter was started. */
-    private @Nullable Life started;
+    private volatile @Nullable Life started;
     private volatile boolean booted;
-    private volatile @Nullable String silencedThread;
+    private volatile boolean hasSilencedAThread;
+    /** Where a handler was waiting when it was interrupted; null if none was. */
+    private volatile @Nullable String blockedAt;
 
     /** Takes, among others, the lock that guards the environment and whether nodes are up. */
     RealTimeHost(Environment<M> environment, Object lock, String name, long seed) {
@@ -49,9 +53,12 @@ final class RealTimeHost<M> extends NodeHost<M> {
         this.handlers = new HandlerThread(name, this::uncaught);
     }
 
-    /** What a crashed node throws while it is torn down is no failure. */
+    /**
+     * What a node throws while it is down is no failure. Once it is up again, a thread of an earlier life may be one
+     * that the node has kept, so its exception counts.
+     */
     private void uncaught(Thread thread, Throwable thrown) {
-        if (lifeOfCaller().isUp()) {
+        if (life.isUp() && life.equals(started)) {
             thrown.addSuppressed(new Exception("It ended the thread " + thread.getName() + " of " + name() + "."));
             environment.fail(thrown);
         }
@@ -133,6 +140,8 @@ final class RealTimeHost<M> extends NodeHost<M> {
 
     private void interruptHandlerOf(Life crashed) {
         if (crashed.equals(handling)) {
+            blockedAt = Stream.of(handlers.stack()).filter(frame -> frame.getModuleName() == null).findFirst()
+                    .map(StackTraceElement::toString).orElse("an unknown place");
             handlers.interrupt();
         }
     }
@@ -148,8 +157,9 @@ final class RealTimeHost<M> extends NodeHost<M> {
     /** Waits until the stopped node's thread has ended, and fails the run if it does not. */
     void close() throws InterruptedException {
         if (!handlers.close(GRACE)) {
-            if (handling != null) {
-                handlers.interrupt();
+            Life blocked = handling;
+            if (blocked != null) {
+                interruptHandlerOf(blocked);
             }
             if (!handlers.close(LONGEST_STOP)) {
                 RuntimeException stuck = new IllegalStateException("The adapter of " + name() + " has not returned "
@@ -163,15 +173,24 @@ final class RealTimeHost<M> extends NodeHost<M> {
         handlers.detach();
     }
 
-    /** Returns a thread of an earlier life whose call was dropped while the node was up again; null if none was. */
-    @Nullable String silencedThread() {
-        return silencedThread;
+    /** Returns what may explain a failure, or make a pass worth less. */
+    List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        if (hasSilencedAThread) {
+            notes.add("calls of a thread were dropped, because an earlier life of " + name() + " started it. If your"
+                    + " code keeps threads across restarts, give it the host that currentLife() returns in start()");
+        }
+        if (blockedAt != null) {
+            notes.add("the adapter of " + name() + " was blocked at " + blockedAt + ", and was interrupted after its"
+                    + " node had stopped. Meanwhile the node got no messages or requests");
+        }
+        return notes;
     }
 
     private Host<M> ofCaller() {
         Life caller = lifeOfCaller();
         if (caller.isOver() && life.isUp()) {
-            silencedThread = Thread.currentThread().getName();
+            hasSilencedAThread = true;
         }
         return new LifeHost(caller);
     }

@@ -11,14 +11,16 @@ import org.jspecify.annotations.Nullable;
  * @param times    the time of each step of the trace
  * @param thrown   what ended it early
  * @param stall    what is known, if it had to make progress and did not
- * @param notes    rows that may explain a failure
+ * @param notes    what the user should know, whether it fails or not
  * @param tasks    how many tasks it had, as a measure of its cost
  * @param end      the time at which it ended
  * @param details  null unless they were asked for
+ * @param wasStarved whether a busy machine has taken more than half of the time of its faults
  */
 @NullMarked
 record Run(Schedule schedule, String trace, List<Long> times, @Nullable Throwable thrown, @Nullable Stall stall,
-        StepHistory history, List<String> notes, long tasks, long end, @Nullable RunDetails details) {
+        StepHistory history, List<String> notes, long tasks, long end, @Nullable RunDetails details,
+        boolean wasStarved) {
     /**
      * A lack of progress.
      *

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.junit.simulation.Schedule.Event;
 import dev.synod.junit.simulation.Schedule.Kind;
-import dev.synod.trace.Printable;
 import dev.synod.trace.Tracer;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class RunDetails {
-    private static final int LONGEST_TEXT = 160;
     /** A long stall has tens of thousands of heartbeats, which no page could show. */
     private static final int MOST_MESSAGES = 2_500;
     private static final int MOST_AFTER_THE_FAULTS = 1_000;
@@ -84,7 +82,7 @@ final class RunDetails {
 
     Copy sent(String from, String to, @Nullable Object message, long time, boolean isDuplicate) {
         Copy copy = new Copy(time);
-        copy.json.put("from", from).put("to", to).put("text", Printable.line(String.valueOf(message), LONGEST_TEXT))
+        copy.json.put("from", from).put("to", to).put("text", StepHistory.text(message))
                 .put("sent", time).put("sentAfter", sites.size());
         if (isDuplicate) {
             copy.json.put("duplicate", true);
@@ -111,7 +109,7 @@ final class RunDetails {
         shown.forEach(copy -> messages.add(copy.json));
 
         ArrayNode faults = run.putArray("faults");
-        LinkFaults links = new LinkFaults(schedule);
+        LinkFaults links = new LinkFaults(schedule, false);
         for (Event event : schedule.events()) {
             LastingEvent lasting = event.lasting();
             if (event.kind() == Kind.CRASH || event.kind() == Kind.PARTITION && lasting != LastingEvent.HEALTHY) {

@@ -69,6 +69,7 @@ final class RunJudge {
             // What an adapter leaves out is not checked: an EndRead without its state is never stale.
             result.gaps().stream().map(gap -> gap.labelled()).filter(printedWarnings::add)
                     .forEach(warning -> System.out.println(TRACE + ": ok, " + warning));
+            run.notes().stream().filter(printedWarnings::add).forEach(note -> System.out.println("warning: " + note));
             return new Judged(result, null);
         }
         List<String> lines = new ArrayList<>(TraceText.of(validated, "synod replay " + TRACE, false));

@@ -40,6 +40,7 @@ import org.opentest4j.AssertionFailedError;
 public final class SimulationTest<M> implements AutoCloseable {
     /** Long enough for an election with time-outs of up to about 200 ms, and for a command after it. */
     private static final Duration TYPICAL_ISOLATION = Duration.ofMillis(900);
+    private static final int MOST_STARVED_RUNS = 3;
 
     private final Replayer replayer;
     private final Tracer.Description description;
@@ -371,10 +372,18 @@ public final class SimulationTest<M> implements AutoCloseable {
             Schedule prefix = steered && i % 2 == 1 ? steering.prefix().orElse(null) : null;
             Run run = randomRun(seed + i, prefix);
             Judged judged = judge(run);
+            // A run that passed because the machine gave it little time has tested little.
+            for (int tries = 1; run.wasStarved() && judged.finding() == null && tries < MOST_STARVED_RUNS; tries++) {
+                run = randomRun(seed + i, prefix);
+                judged = judge(run);
+            }
             steps += judged.replay().events();
             // Faults may keep a run from taking any step. That fails the search only if no run takes one.
             boolean excused = judged.replay().saysNothing() && run.thrown() == null && run.stall() == null && (steps > 0 || i + 1 < runs);
-            Optional<Finding> finding = difference(run).or(() -> Optional.ofNullable(excused ? null : judged.finding()));
+            Optional<Finding> finding = difference(run);
+            if (finding.isEmpty() && !excused) {
+                finding = Optional.ofNullable(judged.finding());
+            }
             if (finding.isPresent()) {
                 return new Result(seed, i + 1, steps, coverage.underFaults(), finding);
             } else if (excused) {

@@ -60,6 +60,7 @@ final class Simulator<M> implements Environment<M> {
     private volatile @Nullable Throwable failure;
     private long end;
     private long now;
+    private long lostUnderFaults;
     private int requests;
 
     Simulator(Setup<M> setup, Schedule given, RandomFaults random, @Nullable LeaderIsolation isolation,
@@ -79,7 +80,7 @@ final class Simulator<M> implements Environment<M> {
         Event healthy = given.healthy().orElse(null);
         this.phase = healthy == null ? null : new HealthyPhase(setup, given, healthy, () -> askOutsiders(healthy));
         this.latest = healthy == null ? given.end() : Math.max(given.end(), healthy.time() + healthy.duration());
-        this.links = new LinkFaults(given);
+        this.links = new LinkFaults(given, setup.realTime());
         this.sendFaults = new SendFaults(random, happened, setup.realTime());
         this.deliveries = new Deliveries(setup.network(), setup.nodes().size());
         this.tracer = TracerWatch.unwatched(() -> setup.trace().to(trace));
@@ -112,7 +113,7 @@ final class Simulator<M> implements Environment<M> {
         Schedule schedule = new Schedule(given.seed(), thrown == null || setup.realTime() ? given.end() : now, events);
         Run.Stall stall = phase == null || reason != null ? null : phase.stall(history, requests);
         return new Run(schedule, trace.toString(StandardCharsets.UTF_8), List.copyOf(times), reason, stall, history,
-                notes, agenda.added(), now, details);
+                notes, agenda.added(), now, details, lostUnderFaults * 2 > given.end());
     }
 
     private void runInVirtualTime() {
@@ -140,13 +141,7 @@ final class Simulator<M> implements Environment<M> {
                 host.close();
             }
         }
-        for (RealTimeHost<M> host : hosts) {
-            if (host.silencedThread() != null) {
-                notes.add("calls of the thread " + host.silencedThread() + " were dropped, because an earlier life of "
-                        + host.name() + " started it. If your code keeps threads across restarts, give it the host that"
-                        + " currentLife() returns in start()");
-            }
-        }
+        hosts.forEach(host -> notes.addAll(host.notes()));
     }
 
     /** Takes each task when it is due. Waiting releases the monitor for the nodes' threads. */
@@ -160,6 +155,9 @@ final class Simulator<M> implements Environment<M> {
         realClock.start();
         while (failure == null) {
             realClock.tick();
+            if (now < given.end()) {
+                lostUnderFaults = realClock.lost();
+            }
             if (agenda.nextTime() <= now()) {
                 agenda.remove().work().run();
             } else if (goesOnAt(now) || waitsAgain()) {

@@ -38,7 +38,7 @@ final class StepHistory {
     private record Send(long time, String to, @Nullable Object message) {
         @Override
         public String toString() {
-            return "sent to " + to + " at " + time + ": " + Printable.line(String.valueOf(message), LONGEST_TEXT);
+            return "sent to " + to + " at " + time + ": " + text(message);
         }
     }
 
@@ -52,6 +52,15 @@ final class StepHistory {
 
     static String nameOf(String action) {
         return action.substring(action.lastIndexOf('!') + 1);
+    }
+
+    /** Returns a message in one short line. */
+    static String text(@Nullable Object message) {
+        try {
+            return Printable.line(String.valueOf(message), LONGEST_TEXT);
+        } catch (RuntimeException e) {
+            return "(a message whose toString() throws " + e.getClass().getName() + ")";
+        }
     }
 
     void logged(Step step) {

@@ -154,6 +154,25 @@ class RealTimeTest {
     }
 
     @Test
+    void anExceptionOnAThreadThatTheNodeHasKeptFailsTheRun() {
+        try (var test = keepingAThread((host, life) -> onAThread(() -> {
+            throw new ArithmeticException("seeded");
+        }))) {
+            assertThat(test.run(Schedule.parse(RESTART))).map(Finding::reason)
+                    .contains(ArithmeticException.class.getName());
+        }
+    }
+
+    @Test
+    void anOutsidersFaultLastsThroughEveryWait() {
+        Schedule schedule = Schedule.parse("seed=1 end=10 healthy(a)@10+900 deaf(b)@10+900 mute(c)@10+50");
+        LinkFaults links = new LinkFaults(schedule, true);
+
+        assertThat(links.departure("a", "b", 5_000)).isEmpty();
+        assertThat(links.departure("c", "a", 100)).hasValue(100);
+    }
+
+    @Test
     void theStepsOfAStoppingNodeAreRecordedAndItsMessagesAreNot() {
         try (var test = cluster(host -> new Node(host) {
             @Override
@@ -219,10 +238,12 @@ class RealTimeTest {
                     onAThread(() -> host.send("b", number));
                     uninterrupted(new CountDownLatch(1)::await);
                 }
+                reply(host);
                 super.request(number);
             }
         })) {
-            test.check("seed=1 end=10 crash(a,1)@10+5 healthy(a)@10+9000");
+            assertThat(test.run(Schedule.parse("seed=1 end=10 crash(a,1)@10+5 healthy(a)@10+9000")).orElseThrow()
+                    .details()).containsPattern("adapter of a was blocked at .*RealTimeTest");
         }
         assertThat(calls).containsExactly("start", "crash", "start", "crash");
     }
