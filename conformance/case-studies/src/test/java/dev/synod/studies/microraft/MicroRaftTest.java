@@ -11,6 +11,7 @@ import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -118,7 +119,8 @@ class MicroRaftTest {
 
             assertThat(found.details()).contains("IsCommitted: ", "Apply(a = \"c\", i = 2, v = 0)");
             assertThat(steps(found)).containsSubsequence("Apply,args:a:c,i:2,v:0", "Apply,args:a:a,i:2,v:1");
-            assertThat(test.typicalFaults().search(1_050, 1).finding()).map(Finding::reason).contains(found.reason());
+            test.typicalFaults().isolateLeader(Duration.ZERO);
+            assertThat(test.search(1_050, 1).finding()).map(Finding::reason).contains(found.reason());
         }
     }
 

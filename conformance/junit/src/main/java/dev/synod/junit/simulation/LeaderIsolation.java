@@ -61,9 +61,14 @@ final class LeaderIsolation {
         return new LeaderIsolation(nodes, start, end, length, chance);
     }
 
-    /** Returns whether the node is cut off at a time, so that random faults should wait. */
+    /** Returns whether the node is cut off at a time and has yet to be probed, so that random faults should wait. */
     boolean isUnderWay(long time) {
-        return isolated != null && time > since && time < until;
+        return isolated != null && time > since && time < until && probes < PROBES;
+    }
+
+    /** Returns whether one of its events is still of use. After the last probe, the others need no more requests. */
+    boolean stillNeeds(Event event) {
+        return probes < PROBES || event.nodes().contains(isolated);
     }
 
     /** Returns the events that follow from a step, after so many requests. */

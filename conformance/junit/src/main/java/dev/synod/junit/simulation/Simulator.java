@@ -233,6 +233,14 @@ final class Simulator<M> implements Environment<M> {
         agenda.addEvent(event.time(), () -> happen(event));
     }
 
+    private void planAimed(LeaderIsolation aimed, List<Event> events) {
+        events.forEach(event -> agenda.addEvent(event.time(), () -> {
+            if (aimed.stillNeeds(event)) {
+                happen(event);
+            }
+        }));
+    }
+
     private void happen(Event event) {
         happened.add(event);
         perform(event);
@@ -387,7 +395,7 @@ final class Simulator<M> implements Environment<M> {
             phase.logged(step);
         }
         if (isolation != null) {
-            isolation.logged(step, requests).forEach(this::plan);
+            planAimed(isolation, isolation.logged(step, requests));
         }
     }
 
@@ -403,7 +411,7 @@ final class Simulator<M> implements Environment<M> {
             phase.executed(node, request);
         }
         if (isolation != null) {
-            isolation.executed(node, time, request, requests).forEach(this::plan);
+            planAimed(isolation, isolation.executed(node, time, request, requests));
         }
     }
 
