@@ -56,6 +56,11 @@ public final class ProofResults {
             record.set("outline", JSON.valueToTree(theorems));
         }
 
+        /** Adds the proved theorems, each with its {@code name}, {@code statement} and {@code provisos}. */
+        public void theorems(List<? extends Record> proved) {
+            record.set("theorems", JSON.valueToTree(proved));
+        }
+
         /**
          * Records the verdict.
          *
@@ -101,8 +106,17 @@ public final class ProofResults {
 
     /** Returns the recorded outline of a module's proof, which may be stale; empty if there is none. */
     public Optional<JsonNode> outline(Path module) {
+        return list(module, "outline");
+    }
+
+    /** Returns the recorded list of a module's proved theorems, which may be stale; empty if there is none. */
+    public Optional<JsonNode> theorems(Path module) {
+        return list(module, "theorems");
+    }
+
+    private Optional<JsonNode> list(Path module, String key) {
         try {
-            return Optional.ofNullable(JSON.readTree(file(module).toFile()).get("outline")).filter(JsonNode::isArray);
+            return Optional.ofNullable(JSON.readTree(file(module).toFile()).get(key)).filter(JsonNode::isArray);
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -25,7 +25,7 @@ public final class ModuleIndex {
     /** A module after EXTENDS or INSTANCE. A named instance brings no names into scope. */
     public record Import(String module, int token, boolean instance, boolean named, boolean exported) { }
 
-    private static final String[] THEOREMS = {"THEOREM", "LEMMA", "PROPOSITION", "COROLLARY"};
+    static final String[] THEOREMS = {"THEOREM", "LEMMA", "PROPOSITION", "COROLLARY"};
     private static final String[] ASSUMPTIONS = {"ASSUME", "ASSUMPTION", "AXIOM"};
     private static final String[] PARAMETERS = {"CONSTANT", "CONSTANTS", "VARIABLE", "VARIABLES"};
     private static final String[] BINDERS = {"\\A", "\\E", "\\AA", "\\EE", "\\forall", "\\exists", "CHOOSE", "LAMBDA", "PICK", "TAKE"};
@@ -308,7 +308,7 @@ public final class ModuleIndex {
     }
 
     /** Returns the first token outside of further brackets that passes a test, closes a bracket, or starts a unit. */
-    private int next(int from, Predicate<Integer> test) {
+    int next(int from, Predicate<Integer> test) {
         int end = units.nextSetBit(from);
         int i = from;
         while (i < end && tokens.partner(i) >= i && !test.test(i)) {
