@@ -85,11 +85,14 @@ final class ProofJson {
             ObjectNode node = theorems.addObject().put("name", theorem.name())
                     .put("proved", theorem.isProved() && theorem.upTo().isEmpty() && !session.isUnconfirmed(theorem.name()));
             new TreeSet<>(theorem.upTo()).forEach(node.putArray("unproved")::add);
+            result.entries().stream().filter(entry -> entry.result().equals(theorem)).flatMap(entry -> entry.provisos().stream())
+                    .distinct().forEach(node.putArray("provisos")::add);
             ArrayNode leaves = node.putArray("leaves");
             for (CheckedLeaf leaf : theorem.leaves()) {
                 add(leaf, session, leaves.addObject());
             }
         }
+        result.statements().hints().forEach(module.putArray("hints")::add);
         remarks(result.obligations(), Stream.concat(session.warnings().stream(), result.obligations().notes().stream()).toList());
         result.elsewhere().forEach(leaf -> addCited(leaf, session));
     }

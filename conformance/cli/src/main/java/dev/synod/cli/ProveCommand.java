@@ -269,6 +269,7 @@ final class ProveCommand implements Callable<Integer> {
         if (result.inductions().isEmpty()
                 || without.isEmpty() && bounds.isEmpty() && (invariant.equals("Invariant") || verdict == ProofVerdict.PROVED)) {
             attempt.outline(result.session().outline());
+            attempt.theorems(result.proved());
             attempt.record(recorded(verdict));
         }
         return verdict;

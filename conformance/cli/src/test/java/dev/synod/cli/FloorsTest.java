@@ -165,13 +165,30 @@ class FloorsTest {
         return sources;
     }
 
-    /** What a written proof rests on. The page on structured proofs has the same list. */
     private static final String[] KERNEL = prover("logic", "obligations", "encoding", "temporal", "solver", "kernel");
     private static final String[] SORTED = prover("encoding.sorted", "obligations.induction", "kernel.sorted", "entailment");
 
     @ArchTest
     static final ArchRule THE_KERNEL_USES_NOTHING_ELSE_OF_THE_PROVER = noClasses().that().resideInAnyPackage(KERNEL)
             .should().dependOnClassesThat(resideInAPackage("dev.synod.prove..").and(resideOutsideOfPackages(KERNEL)));
+
+    /** All of the prover that a confirmed theorem rests on. The documentation of its kernel has the same list. */
+    private static final DescribedPredicate<JavaClass> TRUSTED = JavaClass.Predicates.resideInAnyPackage(KERNEL)
+            .or(resideInAPackage("dev.synod.prove.certificate"))
+            .or(DescribedPredicate.describe("state a proviso or a verdict", type -> Set.of(prover("encoding.sorted.Kind",
+                    "obligations.induction.KindFormula", "obligations.induction.KindText", "entry.ProofEntry",
+                    "language.CheckedTheorem", "language.CheckedLeaf")).contains(type.getBaseComponentType().getName().split("\\$")[0])));
+
+    @ArchTest
+    static final ArchRule THE_TRUSTED_CODE_CALLS_NO_DRIVER = noClasses().that(TRUSTED)
+            .should().dependOnClassesThat(resideInAPackage("dev.synod.prove..").and(DescribedPredicate.not(TRUSTED)));
+
+    /** A driver that gave a declared constant a definition could prove anything about it. */
+    @ArchTest
+    static final ArchRule ONLY_THE_TRANSLATOR_DEFINES_NAMES = noClasses().that()
+            .doNotHaveFullyQualifiedName("dev.synod.prove.obligations.Translator").should().callMethodWhere(DescribedPredicate.describe(
+                    "defines a name", call -> call.getTargetOwner().getName().equals("dev.synod.prove.logic.Name")
+                            && call.getName().equals("define")));
 
     @ArchTest
     static final ArchRule THE_SORTED_ENCODING_USES_NOTHING_UNTRUSTED = noClasses().that().resideInAnyPackage(SORTED)

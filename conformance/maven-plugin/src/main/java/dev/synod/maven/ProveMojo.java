@@ -111,11 +111,19 @@ public final class ProveMojo extends AbstractModulesMojo {
         ModuleResult result = new ModuleProver(timeLimit().map(settings::within).orElse(settings))
                 .prove(module, library, new ProofSession(), ProofListener.NONE);
         attempt.outline(result.session().outline());
+        attempt.theorems(result.proved());
+        result.statements().hintsNote().ifPresent(note -> getLog().info(module.getFileName() + ": " + note));
         result.session().warnings().forEach(getLog()::warn);
         ExclusionSearch exclusions = new ExclusionSearch(module, library, "Invariant", Set.of(), timeLimit().orElse(Duration.ZERO));
         Stream<List<String>> conjectures = result.obligations().obligations().stream().flatMap(each -> exclusions.of(each).stream())
                 .map(Exclusion::lines);
-        return conclude(module, attempt, result.verdict(), result.session().unconfirmed(), result.extent(),
+        if (result.mayNeedAConjunct()) {
+            conjectures = Stream.concat(conjectures,
+                    Stream.of(List.of("If the invariant is too weak, synod prove --suggest looks for the missing conjuncts")));
+        }
+        List<String> provisos = result.obligations().provisos();
+        String extent = result.extent() + (provisos.isEmpty() ? "" : ", provided that " + String.join(" and ", provisos));
+        return conclude(module, attempt, result.verdict(), result.session().unconfirmed(), extent,
                 Stream.concat(result.failures().stream(), conjectures).flatMap(List::stream));
     }
 

@@ -14,6 +14,7 @@ import dev.synod.prove.obligations.InvarianceClaim;
 import dev.synod.prove.obligations.Leaf;
 import dev.synod.prove.search.Search;
 import dev.synod.prove.search.counting.Extremes;
+import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Level;
 import java.time.Duration;
 import java.util.List;
@@ -53,9 +54,24 @@ final class CountedSets {
     /** Returns whether a maximum or minimum is chosen, which the sorted encoding cannot find, and every choice is proved possible. */
     static boolean haveChoices(InvarianceClaim claim, Duration each) {
         List<Occurrence> choices = evaluated(claim, part -> part.is(Op.CHOOSE)).toList();
-        return choices.stream().map(Occurrence::term).anyMatch(Extremes::isAsked)
-                && choices.stream().map(choice -> choice.requires(Terms.of(Op.EXISTS, choice.term().body()))).distinct()
-                        .allMatch(possible -> proves(claim.leaf().showing(possible), each));
+        return choices.stream().map(Occurrence::term).anyMatch(Extremes::isAsked) && arePossible(choices, claim, each);
+    }
+
+    /** Returns whether a hidden definition has a choice, and every other choice is proved possible. */
+    static boolean hideAChoice(InvarianceClaim claim, Duration each) {
+        return hides(claim) && arePossible(evaluated(claim, part -> part.is(Op.CHOOSE)).toList(), claim, each);
+    }
+
+    private static boolean hides(InvarianceClaim claim) {
+        List<Term> formulas = Stream.concat(claim.leaf().formulas().stream(), Stream.of(claim.invariant())).toList();
+        return Leaf.reached(formulas, name -> name.symbol() instanceof Definition definition && !definition.source().builtIn()).stream()
+                .filter(name -> !claim.leaf().isUsable(name)).flatMap(name -> Stream.ofNullable(name.rightHandSide()))
+                .anyMatch(body -> body.has(part -> part.is(Op.CHOOSE)));
+    }
+
+    private static boolean arePossible(List<Occurrence> choices, InvarianceClaim claim, Duration each) {
+        return choices.stream().map(choice -> choice.requires(Terms.of(Op.EXISTS, choice.term().body()))).distinct()
+                .allMatch(possible -> proves(claim.leaf().showing(possible), each));
     }
 
     private static Stream<Occurrence> evaluated(InvarianceClaim claim, Predicate<Term> wanted) {

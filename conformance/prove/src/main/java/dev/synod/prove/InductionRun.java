@@ -6,7 +6,6 @@ import dev.synod.prove.backends.InductionOptions;
 import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.UntranslatableException;
-import dev.synod.prove.inference.SampledInduction;
 import dev.synod.prove.instance.Kinds;
 import dev.synod.prove.obligations.GivenLemmas;
 import dev.synod.prove.obligations.InvarianceClaim;
@@ -16,28 +15,57 @@ import dev.synod.prove.ranks.OpenCases;
 import dev.synod.prove.ranks.TemporalProofs;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
+import dev.synod.prove.results.Judgement.Status;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One induction, with the theorems that follow from its invariant. It takes the cited lemmas for granted.
- *
- * @param each       receives each obligation as soon as its verdict is known
- * @param invariance receives the result before the step, refinement and liveness theorems are added to it
+ * One induction, with the theorems that follow from its invariant. It takes the cited lemmas for granted. The method
+ * {@code stages} lists all that happens, in order. Nothing here is trusted: the result carries the kernel's values, and
+ * only these can make a theorem proved.
  */
 @NullMarked
-record InductionRun(ProofSettings settings, InductionOptions options, FlatModule specification, Path module,
-        List<Path> library, Consumer<Judgement> each, Consumer<InductionResult> invariance) {
+final class InductionRun {
+    private final ProofSettings settings;
+    private final InductionOptions options;
+    private final FlatModule specification;
+    private final Path module;
+    private final List<Path> library;
+    private final ExcludedValues excluded;
+    private final Consumer<Judgement> each;
+    private final Consumer<InductionResult> invariance;
+
+    /**
+     * Prepares the induction.
+     *
+     * @param each       receives each obligation as soon as its verdict is known
+     * @param invariance receives the result before the step, refinement and liveness theorems are added to it
+     */
+    InductionRun(ProofSettings settings, InductionOptions options, FlatModule specification, Path module,
+            List<Path> library, Consumer<Judgement> each, Consumer<InductionResult> invariance) {
+        this.settings = settings;
+        this.options = options;
+        this.specification = specification;
+        this.module = module;
+        this.library = library;
+        this.invariance = invariance;
+        ExcludedValues advice = new ExcludedValues(specification.resolved(), module, library);
+        excluded = advice;
+        this.each = obligation -> each.accept(advice.explained(obligation));
+    }
+
+    /** Runs the stages with the sorted encoding, if that can translate the module. */
     InductionResult prove() {
         Induction induction = induction();
         int millis = (int) settings.limit().toMillis();
-        try (Proving proof = new Proving(specification, module, library, induction, settings.cache(), millis, true)) {
-            return proof.obstacle().map(this::byKernel).orElseGet(() -> bySorts(induction, proof));
+        try (Proving sorted = new Proving(specification, module, library, induction, settings.cache(), millis, true)) {
+            return sorted.obstacle().map(this::byKernel).orElseGet(() -> stages(induction, sorted, ""));
         } catch (UntranslatableException e) {
             String obstacle = e.place() + " " + e.getMessage();
             if (!e.isMistake()) {
@@ -49,69 +77,128 @@ record InductionRun(ProofSettings settings, InductionOptions options, FlatModule
         }
     }
 
-    private InductionResult bySorts(Induction induction, Proving proof) {
-        Confirmation confirmation = confirmation(induction);
-        if (options.whole() && (proof.counts() || !GivenLemmas.ofInduction(specification.resolved()).isEmpty())) {
-            proof.deferringTo(confirmation);
-        }
-        proof.choosingBy(confirmation);
-        if (isExplaining()) {
-            proof.sampling(() -> new SampledInduction(induction, options.invariant(), options.sizes(), module, library)
-                    .search(settings.limit()).values());
-        }
-        InductionResult result = proof.prove(options.whole(), one -> {
-            boolean mayChange = one.status() == Judgement.Status.MIXED_TYPES || options.whole() && one.isUndecided();
-            if (!mayChange) {
-                each.accept(one);
-            }
-        });
-        List<Judgement> doubts =
-                result.obligations().stream().filter(one -> one.status() == Judgement.Status.MIXED_TYPES).toList();
-        boolean onlyDoubts = !doubts.isEmpty()
-                && result.obligations().stream()
-                        .allMatch(one -> one.isProved() || one.isUndecided() || doubts.contains(one));
-        // If the kernel fails too, the doubt is the better explanation.
-        if (onlyDoubts && kernel(induction()).prove("", settings.cache(), false, one -> { }).isProved()) {
-            return byKernel("a value has mixed types where " + doubts.get(0).name());
-        }
-        doubts.forEach(each);
-        result = options.whole() ? confirmation.completed(result, each) : result;
-        result = Retesting.consistent(explained(result, Kinds.admissible(induction)), induction, module, library, each);
-        boolean kernelOnly = !settings.portfolio().sorted();
-        result = tested(result, induction, kernelOnly);
-        result = kernelOnly ? confirmation.required(result, each)
-                : confirmation.attempted(result, module, library, each);
-        return temporal(result.provided(proof.inferred(result)), induction,
-                kernelOnly ? confirmation::claim : confirmation::typedClaim, true);
-    }
-
+    /** Runs the stages without the sorted encoding, which has an obstacle. */
     InductionResult byKernel(String obstacle) {
         // A new induction has none of the kinds that a translation has inferred.
-        Induction induction = induction();
-        InductionResult result = kernel(induction).prove(obstacle, settings.cache(), options.whole(), each);
-        result = tested(explained(result, (constant, value) -> true), induction, true);
-        return temporal(result, induction, () -> Confirmation.sized(confirmation(induction).claim(), options.sizes()),
-                false);
+        return stages(induction(), null, obstacle);
     }
 
-    private KernelInduction kernel(Induction induction) {
-        return new KernelInduction(induction, options.invariant(), options.sizes(), module, library, settings.limit());
+    private InductionResult stages(Induction induction, @Nullable Proving sorted, String obstacle) {
+        EngineSearch engine = engine(induction);
+        Confirmation kernel = kernel(induction);
+        boolean typed = sorted != null && settings.portfolio().sorted();
+        BiPredicate<String, Value> admissible =
+                sorted == null ? (constant, value) -> true : Kinds.admissible(induction);
+
+        // 1. The engine looks for counterexamples first, where a proof that fails would take much longer.
+        if (sorted == null) {
+            engine.glance(settings.limit());
+        } else if (sorted.isLarge() && isExplaining()) {
+            sorted.knowing(engine.search(settings.limit()).refuted().values());
+        }
+
+        // 2. The sorted encoding decides the obligations, with their definedness. Without it, the kernel does.
+        InductionResult result;
+        if (sorted == null) {
+            result = kernel.decided(engine, obstacle, options.whole(), each);
+        } else {
+            result = bySortedEncoding(sorted, kernel);
+            Optional<String> limitation = leftToKernel(result, kernel);
+            if (limitation.isPresent()) {
+                return byKernel(limitation.get());
+            }
+            // 3. What has stayed open goes to the kernel, and to the engine if the kernel fails too.
+            result = settled(result, kernel, engine);
+        }
+
+        // 4. A failure gets a path to a violation, or else its open cases as lemmas.
+        result = explained(result, admissible);
+
+        // 5. A success must pass its lemmas about steps, and the tests on small instances.
+        if (sorted != null) {
+            result = Retesting.consistent(result, induction, module, library, each);
+        }
+        result = new StepLemmas(induction, settings.limit(), settings.cache(), !typed)
+                .added(result, options.invariant(), each);
+        if (options.sizes().isEmpty()) {
+            result = Retesting.tested(result, induction, module, library, each);
+        }
+
+        // 6. The kernel proves again what the sorted encoding has accepted.
+        if (sorted != null) {
+            result = typed ? kernel.attempted(result, module, library, each) : kernel.required(result, each);
+            result = result.provided(sorted.inferred(result));
+        }
+        result = excluded.explained(result);
+        invariance.accept(result);
+
+        // 7. The step, refinement and liveness theorems follow from the invariant.
+        if (!TemporalTheorems.claimed(specification.resolved()).isEmpty()) {
+            TypedClaims claims = kernel.claims();
+            InvarianceClaim claim = typed ? claims.typed() : sorted == null ? claims.sized() : claims.plain();
+            TemporalProofs.Settings how = new TemporalProofs.Settings(module, library, settings.cache(),
+                    settings.limit(), admissible.and(this::hasItsSize), sorted != null, options.whole());
+            result = new TemporalProofs(induction, options.invariant(), claim, how).added(result, each);
+        }
+        return result.plus(kernel.derivations());
     }
 
-    private Induction induction() {
-        return new Induction(specification, options.invariant(), options.without(), options.sizes());
+    private InductionResult bySortedEncoding(Proving sorted, Confirmation kernel) {
+        if (options.whole() && (sorted.counts() || !GivenLemmas.ofInduction(specification.resolved()).isEmpty())) {
+            sorted.deferringTo(kernel);
+        }
+        return sorted.consulting(kernel).prove(options.whole(), obligation -> {
+            if (!mayChange(obligation)) {
+                each.accept(obligation);
+            }
+        });
     }
 
-    private Confirmation confirmation(Induction induction) {
-        return new Confirmation(induction, options.invariant(), options.sizes(), settings.cache(), settings.limit());
+    /** Returns whether a later stage may decide an obligation, which is therefore not yet reported. */
+    private boolean mayChange(Judgement obligation) {
+        return isDoubt(obligation) || options.whole() && obligation.isGivenUp();
     }
 
-    /** Returns whether a failure is about the module as it is written, so that a path to a violation explains it. */
-    private boolean isExplaining() {
-        return options.whole() && options.sizes().isEmpty() && options.keepsDefinitions();
+    private static boolean isDoubt(Judgement obligation) {
+        return obligation.status() == Status.MIXED_TYPES || obligation.status() == Status.MAYBE_NO_CHOICE;
     }
 
-    /** Adds a path to a violation to a failed result, or else its open cases as lemmas. */
+    /** Returns the limitation of the sorted encoding that alone is in the way, if the kernel should take over. */
+    private Optional<String> leftToKernel(InductionResult result, Confirmation kernel) {
+        List<Judgement> doubts = result.obligations().stream().filter(InductionRun::isDoubt).toList();
+        boolean othersFail = result.obligations().stream()
+                .anyMatch(one -> !one.isProved() && !one.isUndecided() && !isDoubt(one));
+        if (doubts.isEmpty() || othersFail) {
+            return Optional.empty();
+        } else if (doubts.stream().anyMatch(one -> one.status() == Status.MAYBE_NO_CHOICE)) {
+            // The sorted encoding unfolds even what the author has hidden, and has described by lemmas instead.
+            return kernel.hidesAChoice() ? Optional.of("a hidden definition has a CHOOSE") : Optional.empty();
+        }
+        // If the kernel fails too, the doubt is the better explanation.
+        Induction untyped = induction();
+        boolean proved = kernel(untyped).decided(engine(untyped).glance(settings.limit()), "", false, one -> { })
+                .isProved();
+        return proved ? Optional.of("a value has mixed types where " + doubts.get(0).name()) : Optional.empty();
+    }
+
+    /** Gives each obligation that {@link #mayChange} its final verdict, and reports it. */
+    private InductionResult settled(InductionResult result, Confirmation kernel, EngineSearch engine) {
+        if (options.whole() && !result.isProved() && !result.isRefuted() && !kernel.completes(result)) {
+            engine.search(settings.limit());
+        }
+        List<Judgement> obligations = new ArrayList<>();
+        for (Judgement obligation : result.obligations()) {
+            Judgement judged = engine.refuting(obligation);
+            obligations.add(judged);
+            boolean goesToKernel = options.whole() && judged.isUndecided();
+            if (!goesToKernel && (mayChange(obligation) || !judged.equals(obligation))) {
+                each.accept(judged);
+            }
+        }
+        InductionResult judged = result.withObligations(obligations);
+        return options.whole() ? kernel.completed(judged, each) : judged;
+    }
+
     private InductionResult explained(InductionResult result, BiPredicate<String, Value> admissible) {
         if (result.isProved() || !isExplaining()) {
             return result;
@@ -122,25 +209,25 @@ record InductionRun(ProofSettings settings, InductionOptions options, FlatModule
                 : result.plusNotes(new OpenCases(specification, options.invariant()).of(result.obligations()));
     }
 
-    /** Adds the lemmas about steps, and the test on a small instance. */
-    private InductionResult tested(InductionResult result, Induction induction, boolean kernelOnly) {
-        InductionResult all = new StepLemmas(induction, settings.limit(), settings.cache(), kernelOnly)
-                .added(result, options.invariant(), each);
-        return options.sizes().isEmpty() ? Retesting.tested(all, induction, module, library, each) : all;
+    /** Returns whether a failure is about the module as it is written, so that a path to a violation explains it. */
+    private boolean isExplaining() {
+        return options.whole() && options.sizes().isEmpty() && options.keepsDefinitions();
     }
 
-    /** Adds the theorems that the induction leaves out. Their facts are those of its claim, which the result lists. */
-    private InductionResult temporal(InductionResult result, Induction induction, Supplier<InvarianceClaim> claim,
-            boolean sorted) {
-        invariance.accept(result);
-        if (TemporalTheorems.claimed(specification.resolved()).isEmpty()) {
-            return result;
-        }
-        Map<String, Integer> sizes = options.sizes();
-        BiPredicate<String, Value> sized = (constant, value) -> !sizes.containsKey(constant)
-                || value instanceof SetValue set && set.isEnumerable() && sizes.get(constant) == set.explicit().size();
-        TemporalProofs.Settings how = new TemporalProofs.Settings(module, library, settings.cache(), settings.limit(),
-                sorted ? sized.and(Kinds.admissible(induction)) : sized, sorted, options.whole());
-        return new TemporalProofs(induction, options.invariant(), claim.get(), how).added(result, each);
+    private boolean hasItsSize(String constant, Value value) {
+        Integer size = options.sizes().get(constant);
+        return size == null || value instanceof SetValue set && set.isEnumerable() && size == set.explicit().size();
+    }
+
+    private Induction induction() {
+        return new Induction(specification, options.invariant(), options.without(), options.sizes());
+    }
+
+    private EngineSearch engine(Induction induction) {
+        return new EngineSearch(induction, options.invariant(), options.sizes(), module, library);
+    }
+
+    private Confirmation kernel(Induction induction) {
+        return new Confirmation(induction, options.invariant(), options.sizes(), settings.cache(), settings.limit());
     }
 }

@@ -14,11 +14,11 @@ import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.search.InductionSearch;
 import dev.synod.prove.search.Proposal;
 import dev.synod.spec.resolved.Level;
-import dev.synod.spec.resolved.ResolvedSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -50,8 +50,7 @@ record InductivePart(Function<List<String>, Induction> inductions, String invari
     /** Returns the conjuncts to drop; none only if the kernel has proved that all of them always hold. */
     private List<String> unproved(List<String> conjuncts, Budget budget) {
         Induction induction = inductions.apply(conjuncts);
-        ResolvedSpec spec = induction.specification().resolved();
-        InvarianceClaim claim = InvarianceClaim.withLemmas(spec, spec.definition(invariant).orElseThrow());
+        InvarianceClaim claim = new TypedClaims(induction, invariant, Map.of()).plain();
         // A sequent or an instantiated theorem may have another premise than the specification, so the first one does not suffice.
         List<Term> goals = Terms.conjuncts(claim.leaf().goal()).stream().filter(each -> each.is(Op.IMPLIES)
                 && Terms.conjuncts(each.arg(1)).stream().allMatch(part -> part.is(Op.ALWAYS) && part.arg(0).level().atMost(Level.STATE)))

@@ -222,9 +222,10 @@ public final class Prover {
     InductionResult refutation(Path module, List<Path> library) {
         FlatModule specification = automatic(module, library);
         InductionResult result = refuting(specification, module, library, (refuting, induction) -> refuting.refute(),
-                induction -> Refuting.result(specification,
-                        new KernelInduction(induction, invariant, sizes, module, library, limit.multipliedBy(LONG)).counterexample()));
-        return result.afterFindings(findings(specification, module, library));
+                induction -> Refuting.result(specification, new EngineSearch(induction, invariant, sizes, module, library)
+                        .glance(limit.multipliedBy(LONG)).refuted().values().stream().findFirst()));
+        return new ExcludedValues(specification.resolved(), module, library).explained(result)
+                .afterFindings(findings(specification, module, library));
     }
 
     /**

@@ -35,7 +35,6 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +54,9 @@ final class Proving implements AutoCloseable {
     /** With more obligations than this, proving those before a false one takes longer than a search with the engine. */
     private static final int MANY = 100;
     private static final String NOT_TRIED = "It was tried briefly or not at all, because the invariant is not inductive";
+
+    private static final String HIDING = ".\nIf there always is a choice, state what you need of the definition as lemmas, cite them, "
+            + "and fold it with HIDE DEF";
 
     private final FlatModule specification;
     private final Induction induction;
@@ -77,7 +79,8 @@ final class Proving implements AutoCloseable {
     private int batch = AHEAD;
     private BooleanSupplier hasChoices = () -> false;
     private Runnable beforeBatch = () -> { };
-    private Supplier<Collection<Candidate>> sampling = List::of;
+    private BooleanSupplier countsFiniteSets = () -> false;
+    private Collection<Candidate> sampled = List.of();
     private final ExecutorService pool = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
     private final Semaphore room = new Semaphore(Runtime.getRuntime().availableProcessors() * 2);
     private final Digests digests = new Digests();
@@ -135,16 +138,21 @@ final class Proving implements AutoCloseable {
         return this;
     }
 
-    /** Asks the kernel where the solver does not show that there is something to choose. */
-    Proving choosingBy(Confirmation kernel) {
+    /** Asks the kernel where the solver does not show that there is something to choose, or that a counted set is finite. */
+    Proving consulting(Confirmation kernel) {
+        countsFiniteSets = kernel::countsFiniteSets;
         hasChoices = kernel::hasChoices;
         return this;
     }
 
-    /** Begins a large proof with a search by the engine, which also holds values that are too large for the solver's worlds. */
-    Proving sampling(Supplier<Collection<Candidate>> search) {
-        sampling = search;
-        return this;
+    /** Returns whether it has so many obligations that the engine should look for counterexamples first. */
+    boolean isLarge() {
+        return translation.obligations.size() > MANY;
+    }
+
+    /** Begins with counterexamples of the engine, which also holds values that are too large for the solver's worlds. */
+    void knowing(Collection<Candidate> counterexamples) {
+        sampled = counterexamples;
     }
 
     /** Gets to a failure early: begins at the obligation that failed last time, and asks about a few at a time while a budget lasts. */
@@ -175,7 +183,7 @@ final class Proving implements AutoCloseable {
                 ask(new Obligation.Task(given, translation.logic.no, null), List.of(Set.of()), GLANCE, null)).toList();
         Map<Obligation, Judgement> judged = new LinkedHashMap<>();
         translation.obligations.forEach(o -> judged.put(o, null));
-        if (judged.size() > MANY && refuteBySampling(judged, each)) {
+        if (refuteBySampling(judged, each)) {
             return completed(judged, each);
         }
         int briefly = Math.min(BRIEFLY, limit);
@@ -215,7 +223,7 @@ final class Proving implements AutoCloseable {
     private boolean refuteBySampling(Map<Obligation, Judgement> judged, Consumer<Judgement> each) {
         // Its states are not the smallest, so one counterexample for each action is enough.
         Set<String> shown = new HashSet<>();
-        for (Candidate found : sampling.get()) {
+        for (Candidate found : sampled) {
             Judgement refuted = Refuting.judged(found);
             Optional<Obligation> wrong = judged.keySet().stream().filter(open -> open.step().equals(refuted.step())
                     && open.goal().equals(refuted.goal()) && translation.isProperty(open) == refuted.property()).findFirst();
@@ -330,21 +338,22 @@ final class Proving implements AutoCloseable {
         boolean property = translation.isProperty(obligation);
         Status status = Status.UNKNOWN;
         for (int i = 0; i < answers.size(); i++) {
-            boolean secondOpinion = last && byKernel != null && obligation.tasks().get(i).finiteness();
+            boolean secondOpinion = last && obligation.tasks().get(i).finiteness();
             boolean choice = obligation.tasks().get(i).topic() == Need.Topic.CHOICE;
-            if (!isProved(answers.get(i)) && !(secondOpinion && byKernel.countsFiniteSets() && byKernel.succeeds())
+            if (!isProved(answers.get(i)) && !(secondOpinion && countsFiniteSets.getAsBoolean())
                     && !(choice && hasChoices.getAsBoolean())) {
                 String missing = obligation.tasks().get(i).missing();
                 isGoal |= missing == null;
                 if (reason.isEmpty()) {
                     status = missing == null ? Status.UNDECIDED : switch (obligation.tasks().get(i).topic()) {
                         case FINITENESS -> Status.MAYBE_INFINITE;
+                        case CHOICE -> Status.MAYBE_NO_CHOICE;
                         case KIND -> Status.MIXED_TYPES;
                         default -> Status.UNKNOWN;
                     };
                 }
                 reason = !reason.isEmpty() ? reason : missing == null ? "The solver found no proof" : missing
-                        + ". TLC would stop there with an error. The invariant must say why that cannot happen";
+                        + ". TLC would stop there with an error. The invariant must say why that cannot happen" + (choice ? HIDING : "");
             }
         }
         if (reason.isEmpty()) {

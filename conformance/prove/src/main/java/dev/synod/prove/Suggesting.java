@@ -341,8 +341,9 @@ final class Suggesting {
             if (obstacle.isPresent()) {
                 budget.check();
                 Duration time = effort == Effort.GLANCE ? limit.dividedBy(MINIMISATION) : limit.dividedBy(3);
-                return new KernelInduction(induction, NAME, Map.of(), module, folders, time)
-                        .prove(obstacle.get(), file.resolveSibling("proofs"), false, each -> { }).firstFailure();
+                EngineSearch engine = new EngineSearch(induction, NAME, Map.of(), module, folders).glance(time);
+                return new Confirmation(induction, NAME, Map.of(), file.resolveSibling("proofs"), time)
+                        .decided(engine, obstacle.get(), false, each -> { }).firstFailure();
             }
             try (Proving proof = new Proving(induction.specification(), file, folders, induction, file.resolveSibling("proofs"),
                     milliseconds, effort != Effort.GLANCE)) {

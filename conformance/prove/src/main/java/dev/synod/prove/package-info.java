@@ -1,7 +1,7 @@
 /**
  * Proofs by induction, for any number of processes: {@link dev.synod.prove.Prover}.
  *
- * <p>{@code InductionRun} drives one induction for {@code entry}, which decides what is proved.
+ * <p>{@code InductionRun} lists the stages of one induction, and returns the kernel's values to {@code entry}.
  * {@code obligations.induction} makes the obligations, {@code encoding.sorted} translates them,
  * {@code search} chooses the facts, and {@code kernel.sorted} asks Z3. {@code counterexamples} looks for a step that refutes an
  * obligation, {@code reports.induction} describes it, {@code inference} proposes
@@ -12,8 +12,8 @@
  * <p>In a directory, a module may inherit its invariant or theorem, and one that only extends a proof is not checked
  * again. An invalid module does not stop the others; it gives exit status 2 unless another is refuted. Once a step has
  * a counterexample, the other obligations are tried only briefly. A proof with over a hundred obligations begins with a search by the
- * engine, and ends there if that refutes a step. The search for conjuncts that exclude the
- * counterexamples gets half of the time limit, or at least four seconds. Grading feedback never offers one.
+ * engine, and ends there if that refutes a step. Any other proof asks the engine if an obligation stays open. The search for conjuncts
+ * that exclude the counterexamples gets half of the time limit, or at least four seconds. Grading feedback never offers one.
  *
  * <p>If the type of a constant comes from the invariant, a property or a lemma, the kernel must prove the theorems
  * without it. If a type contradicts an assumption, the result is unknown. An assumption without a translation must

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.checker.ModelScope;
 import dev.synod.explore.ProofResults;
+import dev.synod.explore.claims.ProvedTheorem;
 import dev.synod.explore.claims.Claims;
 import dev.synod.explore.claims.Claims.Claim;
 import dev.synod.report.claims.Evidence;
@@ -53,13 +54,30 @@ final class ClaimSection {
             ArrayNode sources = rows.addObject().put("kind", claim.kind()).put("claim", claim.claim())
                     .put("model", claim.model()).put("status", evidence.status().label()).put("detail", evidence.detail())
                     .put("command", evidence.command()).putArray("sources");
-            for (Source source : evidence.sources()) {
+            for (int i = 0; i < evidence.sources().size(); i++) {
+                Source source = evidence.sources().get(i);
                 ObjectNode shown = sources.addObject().put("name", source.name()).put("formula", source.formula());
                 if (evidence.status() == Status.PROVED) {
-                    shown.put("module", page.modules().key(source.file())).put("result", results.of(source.file()).name());
+                    addResult(shown.put("module", page.modules().key(source.file())), source, claim.theorems().get(i));
                 }
             }
         }
+    }
+
+    /** A proved module supports a claim only if the prover lists the cited theorem, and only under its provisos. */
+    private void addResult(ObjectNode shown, Source cited, String citation) {
+        ProofResults.Result result = results.of(cited.file());
+        // Another tool, such as tlapm, records no list.
+        Optional<List<ProvedTheorem>> recorded = results.theorems(cited.file()).map(ProvedTheorem::of);
+        if (result == ProofResults.Result.PROVED && recorded.isPresent()) {
+            Optional<ProvedTheorem> theorem = ProvedTheorem.find(recorded.get(), citation.substring(citation.indexOf(':') + 1));
+            if (theorem.isEmpty()) {
+                result = ProofResults.Result.UNKNOWN;
+            } else if (!theorem.get().provisos().isEmpty()) {
+                shown.put("formula", cited.formula() + ", provided that " + String.join(" and ", theorem.get().provisos()));
+            }
+        }
+        shown.put("result", result.name());
     }
 
     /** Only a model with a current result is searched, so that a report costs less than the checks that it shows. */

@@ -3,6 +3,7 @@ package dev.synod.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.explore.ProofResults;
+import dev.synod.explore.claims.ProvedTheorem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +41,17 @@ class ClaimsPageTest {
             Path proved = report(folder, "proved");
             browser.open(proved, "overview").untilText("h1", "No problems");
             browser.open(proved, "algorithm/specs").untilText(".claims .ok", "proved");
+
+            ProofResults.Attempt narrowed = results.begin(proof, List.of());
+            narrowed.theorems(List.of(new ProvedTheorem("Lit", "Spec => [](on = 1)", List.of("N is an integer"))));
+            narrowed.record(ProofResults.Result.PROVED);
+            browser.open(report(folder, "narrowed"), "algorithm/specs").untilText(".claims", "provided that N is an integer");
+
+            ProofResults.Attempt hinted = results.begin(proof, List.of());
+            hinted.theorems(List.of());
+            hinted.record(ProofResults.Result.PROVED);
+            browser.open(report(folder, "hinted"), "algorithm/specs").untilText(".claims", "It stays lit.");
+            assertThat(browser.all(".claims .ok")).isEmpty();
 
             results.begin(proof, List.of()).record(ProofResults.Result.REFUTED);
             browser.open(report(folder, "refuted"), "algorithm/specs").untilText(".claims .bad", "refuted");

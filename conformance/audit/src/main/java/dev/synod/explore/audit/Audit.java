@@ -342,17 +342,12 @@ public class Audit {
                     progress.accept(name + ": " + what);
                     machine.writeLock().lockInterruptibly();
                     try {
-                        new ProofCheck(proof, settings.library(), settings.work()).run(what, findings);
+                        new ProofCheck(proof, settings.library(), settings.work()).run(what, folder, findings);
                     } finally {
                         machine.writeLock().unlock();
                     }
                 });
                 findings.stopAtSymptoms();
-            }
-            for (String cited : CitedProofs.unstated(folder)) {
-                findings.add(new Finding("theorem " + cited, "UNKNOWN: its module does not state it", Grade.UNDECIDED));
-                findings.explain(Claims.FILE_NAME + " cites " + cited + ", which that module does not state. "
-                        + "Correct the name, or cite the module in which the theorem stands");
             }
         }
     }

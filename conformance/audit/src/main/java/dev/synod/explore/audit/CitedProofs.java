@@ -2,7 +2,7 @@ package dev.synod.explore.audit;
 
 import dev.synod.explore.ProofResults;
 import dev.synod.explore.claims.Claims;
-import dev.synod.explore.claims.Theorems;
+import dev.synod.explore.claims.ProvedTheorem;
 import dev.synod.prove.modules.ProofFiles;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.manifest.ModelFinder;
@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -55,22 +54,18 @@ final class CitedProofs {
         return proofs.stream().map(Path::normalize).distinct().toList();
     }
 
-    /** Returns the citations of theorems that their modules do not state. A proof of the module does not cover them. */
-    static List<String> unstated(Path folder) {
-        List<String> unstated = new ArrayList<>();
+    /** Returns the citations of a module's theorems that are not among those that the prover has proved there. */
+    static List<String> unproved(Path folder, Path proof, List<ProvedTheorem> proved) {
         try {
             List<Claims.Claim> claims = Files.isRegularFile(folder.resolve(Claims.FILE_NAME))
                     ? Claims.read(folder).claims() : List.of();
-            for (String cited : claims.stream().flatMap(claim -> claim.theorems().stream()).distinct().toList()) {
-                String theorem = cited.substring(cited.indexOf(':') + 1).strip().replaceAll("\\s+", " ");
-                if (Theorems.statement(module(folder, cited), theorem).isEmpty()) {
-                    unstated.add(cited);
-                }
-            }
+            return claims.stream().flatMap(claim -> claim.theorems().stream()).distinct()
+                    .filter(cited -> module(folder, cited).normalize().equals(proof))
+                    .filter(cited -> ProvedTheorem.find(proved, cited.substring(cited.indexOf(':') + 1)).isEmpty())
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return unstated;
     }
 
     private static Path module(Path folder, String citation) {

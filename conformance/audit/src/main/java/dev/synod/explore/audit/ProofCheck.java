@@ -1,14 +1,19 @@
 package dev.synod.explore.audit;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.engine.Engine;
 import dev.synod.explore.ProofResults;
 import dev.synod.explore.ProofResults.Result;
+import dev.synod.explore.claims.Claims;
+import dev.synod.explore.claims.ProvedTheorem;
+import dev.synod.files.OutputFile;
 import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
 import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.entry.ModuleProver;
 import dev.synod.prove.entry.ModuleResult;
+import dev.synod.prove.entry.ProofEntry;
 import dev.synod.prove.entry.ProofListener;
 import dev.synod.prove.entry.TheoremMethods;
 import dev.synod.prove.instance.SafetyClaim;
@@ -17,10 +22,9 @@ import dev.synod.prove.modules.ProofFiles;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.prove.results.Judgement;
-import dev.synod.prove.solver.ProofCache;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
-import dev.synod.spec.sany.ProofReader;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.KitFingerprint;
 import dev.synod.tlc.UnsupportedByToolException;
@@ -43,15 +47,25 @@ final class ProofCheck {
     /** The limit for one formula. A search for counterexamples takes a few times as long. */
     private static final Duration GLANCE = Duration.ofSeconds(2);
 
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     private final Path module;
     private final List<Path> library;
     private final Path work;
     private final Path cache;
     /** The report of the refuted obligation, or else of the first one that is open. */
     private final List<String> failure = new ArrayList<>();
-    /** What the proof has inferred about the constants, and needs. */
-    private List<String> provisos = List.of();
+    private Marker passed = new Marker(List.of(), List.of(), List.of());
     private boolean refuted;
+
+    /**
+     * What a proof has shown. The components are the keys of the marker's JSON.
+     *
+     * @param invariants those of the module's own theorems, each with its premise unless that is Spec
+     * @param provisos   what the proof has inferred about the constants, and needs
+     */
+    record Marker(List<ProvedTheorem> theorems, List<String> invariants, List<String> provisos) {
+    }
 
     ProofCheck(Path module, List<Path> library, Path work) {
         this.module = module;
@@ -81,21 +95,27 @@ final class ProofCheck {
         }
     }
 
-    void run(String what, Findings findings) {
+    /** Checks the proof, and that it proves each of its theorems that the claims in a folder cite. */
+    void run(String what, Path folder, Findings findings) {
         try {
-            Path passed = passedMarker();
-            if (Files.exists(passed)) {
+            Path marker = passedMarker();
+            if (recall(marker)) {
                 proved(what, " (up to date)", findings);
+                checkCitations(folder, findings);
                 return;
             }
             ProofResults.Attempt attempt = new ProofResults(work).begin(module, library);
             Result result = prove(attempt);
             attempt.record(result);
-            // A module may have been edited meanwhile, and the marker cannot hold provisos.
-            if (result == Result.PROVED && provisos.isEmpty() && passed.equals(passedMarker())) {
-                ProofCache.add(passed);
+            // A module may have been edited meanwhile.
+            if (result == Result.PROVED && marker.equals(passedMarker())) {
+                Files.createDirectories(cache);
+                OutputFile.write(marker, JSON.writeValueAsBytes(passed));
             }
             report(what, result, findings);
+            if (result == Result.PROVED) {
+                checkCitations(folder, findings);
+            }
         } catch (UnsupportedByToolException e) {
             findings.add(new Finding(what, "UNKNOWN: Z3 cannot be loaded", Grade.UNDECIDED));
             findings.explain(String.valueOf(e.getMessage()));
@@ -107,7 +127,25 @@ final class ProofCheck {
         }
     }
 
-    /** Returns the file whose existence says that this prover has proved the modules as they are now. */
+    /** Reads a marker, and returns whether there is one. If it is damaged, the module is proved again. */
+    private boolean recall(Path marker) {
+        try {
+            passed = JSON.readValue(marker.toFile(), Marker.class);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private void checkCitations(Path folder, Findings findings) {
+        for (String cited : CitedProofs.unproved(folder, module, passed.theorems())) {
+            findings.add(new Finding("theorem " + cited, "UNKNOWN: its module does not prove it", Grade.UNDECIDED));
+            findings.explain(Claims.FILE_NAME + " cites " + cited + ", which is not among the theorems that this module "
+                    + "proves; a hint is none. Correct the name, or cite the module in which the theorem stands");
+        }
+    }
+
+    /** Returns the file that says what this prover has proved of the modules as they are now. */
     private Path passedMarker() throws IOException {
         ContentHash inputs = CitedProofs.inputs(module, library).add("prover", KitFingerprint.of(Prover.class, Engine.class));
         return cache.resolve("audited-" + inputs.hex());
@@ -128,7 +166,8 @@ final class ProofCheck {
                         }
                     }));
             attempt.outline(result.session().outline());
-            provisos = result.obligations().provisos();
+            attempt.theorems(result.proved());
+            passed = new Marker(ProvedTheorem.of(JSON.valueToTree(result.proved())), invariants(result), result.obligations().provisos());
             result.obligations().firstFailure().map(Judgement::story).ifPresent(failure::addAll);
             return result(result.verdict(), !result.session().unconfirmed().isEmpty());
         } catch (CancellationException e) {
@@ -150,19 +189,24 @@ final class ProofCheck {
         return verdict == ProofVerdict.PROVED && unconfirmed ? Result.UNCONFIRMED : Result.valueOf(verdict.name());
     }
 
-    /** Adds a row with the invariants of the module's own theorems, each with its premise unless that is Spec. */
-    private void proved(String what, String remark, Findings findings) {
-        ResolvedSpec spec = ProofReader.read(module, library).resolved();
+    private static List<String> invariants(ModuleResult result) {
+        ResolvedSpec spec = result.statements().spec();
+        List<Position> proved = result.entries().stream().filter(ProofEntry::isConfirmed).map(ProofEntry::position).toList();
         List<String> invariants = new ArrayList<>();
         for (SafetyClaim claim : SafetyClaim.of(spec)) {
             String premise = text(spec, claim.behaviour());
-            if (claim.position().module().equals(spec.name())) {
+            if (claim.position().module().equals(spec.name()) && proved.contains(claim.position())) {
                 claim.properties().forEach(property ->
                         invariants.add(text(spec, property) + (premise.equals("Spec") ? "" : " under " + premise)));
             }
         }
-        String stated = invariants.isEmpty() ? "" : " " + String.join(", ", invariants);
-        findings.addProof(new Finding(what, "ok: proved" + stated + remark, Grade.GOOD), invariants);
+        return invariants;
+    }
+
+    private void proved(String what, String remark, Findings findings) {
+        String stated = passed.invariants().isEmpty() ? "" : " " + String.join(", ", passed.invariants());
+        String provided = passed.provisos().isEmpty() ? "" : ", provided that " + String.join(" and ", passed.provisos());
+        findings.addProof(new Finding(what, "ok: proved" + stated + provided + remark, Grade.GOOD), passed.invariants());
     }
 
     private static String text(ResolvedSpec spec, Expr formula) {
@@ -171,7 +215,7 @@ final class ProofCheck {
 
     private void report(String what, Result result, Findings findings) {
         if (result == Result.PROVED) {
-            proved(what, provisos.isEmpty() ? "" : ", provided that " + String.join(" and ", provisos), findings);
+            proved(what, "", findings);
             return;
         }
         findings.add(switch (result) {

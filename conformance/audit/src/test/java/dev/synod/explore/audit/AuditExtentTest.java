@@ -162,40 +162,23 @@ class AuditExtentTest {
     @Test
     void aCitedTheoremMustStandInItsModule() throws Exception {
         Files.writeString(file("Facts.tla"), "---- MODULE Facts ----\nTHEOREM Wrong == 1 = 2 OBVIOUS\n====\n");
-        proof("Invariant == Types\nTHEOREM Spec => []Types\n  LEMMA Less == 1 < 2 OBVIOUS");
+        proof("Invariant == Types\nTHEOREM Spec => []Types\n  LEMMA Less \u225c 1 < 2 OBVIOUS\n"
+                + "LEMMA Hint == Invariant => Invariant' BY Types\nLEMMA (2 \u2265 1) OBVIOUS");
         edit("Tally_proof.tla", "EXTENDS Tally", "EXTENDS Tally, Facts");
         Files.writeString(file("claims.json"), """
                 {"system": "none", "claims": [{"kind": "safety", "claim": "It counts.", "theorems": [
-                  "Tally_proof: Spec => []Types", "Tally_proof: Less", "Tally_proof: Wrong", "Tally_proof: Gone"]}]}
+                  "Tally_proof: Spec => []Types", "Tally_proof: Less", "Tally_proof: Wrong", "Tally_proof: Gone",
+                  "Tally_proof: Hint", "Tally_proof: (2 \u2265 1)"]}]}
                 """);
         Audit.Report report = audit(Extent.FULL);
 
         assertThat(report.standing()).isEqualTo(Standing.UNDECIDED);
         assertThat(verdicts(report)).filteredOn(verdict -> verdict.startsWith("theorem")).containsExactly(
-                "theorem Tally_proof: Wrong: UNKNOWN: its module does not state it",
-                "theorem Tally_proof: Gone: UNKNOWN: its module does not state it");
-    }
-
-    @Test
-    void onlyTheCodeOfAModuleStatesATheorem() throws Exception {
-        Files.writeString(file("Facts.tla"), """
-                To do: THEOREM Before == FALSE
-                ---- MODULE Facts ----
-                Text == "THEOREM Quoted == FALSE"
-                ---- MODULE Inner ----
-                ====
-                THEOREM Late == TRUE OBVIOUS
-                THEOREM "a" # (* differs from *) "b" OBVIOUS
-                ====
-                THEOREM After == FALSE
-                """);
-        Path claims = Files.writeString(file("claims.json"), """
-                {"system": "none", "claims": [{"kind": "safety", "claim": "It counts.", "theorems": [
-                  "Facts: Before", "Facts: Quoted", "Facts: Late", "Facts: \\"a\\" # \\"b\\"", "Facts: After"]}]}
-                """);
-
-        assertThat(CitedProofs.unstated(claims.getParent()))
-                .containsExactly("Facts: Before", "Facts: Quoted", "Facts: After");
+                "theorem Tally_proof: Wrong: UNKNOWN: its module does not prove it",
+                "theorem Tally_proof: Gone: UNKNOWN: its module does not prove it",
+                "theorem Tally_proof: Hint: UNKNOWN: its module does not prove it");
+        assertThat(verdicts(audit(Extent.FULL))).as("from the marker").anyMatch(verdict -> verdict.endsWith("(up to date)"))
+                .filteredOn(verdict -> verdict.startsWith("theorem")).hasSize(3);
     }
 
     @Test
@@ -213,7 +196,8 @@ class AuditExtentTest {
 
         for (int run = 0; run < 2; run++) {
             assertThat(verdicts(audit(Extent.FULL)))
-                    .contains("proof From_proof: ok: proved Invariant, provided that N is an integer");
+                    .contains("proof From_proof: ok: proved Invariant, provided that N is an integer"
+                            + (run == 0 ? "" : " (up to date)"));
         }
     }
 

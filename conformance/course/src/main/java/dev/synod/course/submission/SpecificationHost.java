@@ -8,7 +8,6 @@ import dev.synod.course.sandbox.MachineHost;
 import dev.synod.course.sandbox.Wire;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.prove.ProofResult;
-import dev.synod.prove.Prover;
 import dev.synod.replay.BoundedSpec;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.SpecStepper;
@@ -130,11 +129,11 @@ public final class SpecificationHost {
     }
 
     private static byte[] proved(DataInputStream in) throws IOException {
-        Prover prover = new Prover().within(Duration.ofSeconds(in.readInt()));
+        Duration limit = Duration.ofSeconds(in.readInt());
         Path module = Path.of(Wire.text(in));
         String submitted = ModuleSource.name(Path.of(Wire.text(in)));
         SubmittedProofs.admit(AllowedModules.check(module, true), submitted);
-        ProofResult result = SubmittedProofs.whole(prover.remembering(module.resolveSibling("proved")), module);
+        ProofResult result = SubmittedProofs.whole(module, submitted, limit);
         List<String> story = result.obligations().stream().flatMap(obligation -> obligation.story().stream()).toList();
         return Wire.frame(out -> {
             out.writeBoolean(true);
@@ -147,7 +146,7 @@ public final class SpecificationHost {
         Path module = Path.of(Wire.text(in));
         ResolvedSpec spec = AllowedModules.check(module, true);
         SubmittedProofs.admit(spec, spec.name());
-        SubmittedProofs.Claims claims = SubmittedProofs.claims(spec, module, Wire.text(in), texts(in), Duration.ofSeconds(in.readInt()),
+        GradedModule.Claims claims = SubmittedProofs.claims(spec, module, Wire.text(in), texts(in), Duration.ofSeconds(in.readInt()),
                 in.readBoolean());
         return Wire.frame(out -> {
             out.writeBoolean(true);

@@ -35,7 +35,7 @@ public final class SpecificationProcess implements Closeable {
     /** The default processor time of a proof. It only ends a runaway: that of a correct proof can double where cores are shared. */
     public static final int PROOF_SECONDS = 300;
     /** Marks a claim that a specification implies a temporal formula, and not that a predicate is always true. */
-    public static final String IMPLIED = TemporalClaims.IMPLIED;
+    public static final String IMPLIED = GradedModule.IMPLIED;
 
     private final Limits limits;
     private BoundedProcess process;

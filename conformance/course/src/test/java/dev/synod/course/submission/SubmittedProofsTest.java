@@ -6,16 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.inference.Exclusion;
 import dev.synod.prove.inference.ExclusionSearch;
+import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.results.Judgement;
 import dev.synod.spec.resolved.ResolvedSpec;
-import dev.synod.spec.resolved.Step;
+import dev.synod.spec.sany.ProofReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,6 +58,16 @@ class SubmittedProofsTest {
               <1>1. Init => Sums BY DEF Init, Sums
               <1>2. Sums /\\ [Next]_vars => Sums' %s
               <1>3. QED BY <1>1, <1>2, PTL DEF Spec
+            """;
+
+    /** The first theorem makes the prover infer that the people are truth values, of which there are only two. */
+    private static final String NARROWED = """
+            Mine == Spec /\\ \\A p \\in People : p \\/ ~p
+            Invariant == TypeOK
+            THEOREM Narrow == Mine => []Few
+            THEOREM Spec => []Few
+            <1>1. \\A p \\in People : p \\/ ~p OBVIOUS
+            <1> QED BY <1>1, Narrow, PTL DEF Mine
             """;
 
     @TempDir
@@ -127,7 +140,7 @@ class SubmittedProofsTest {
         Path module = module("Claims", "Invariant == x \\in Int /\\ Sums\nTHEOREM Spec => []Sums");
         Judgement failure = Obligations.refute(new Prover(), module, List.of()).firstFailure().orElseThrow();
         Exclusion offered = new ExclusionSearch(module, List.of(), "Invariant", Set.of(), Duration.ofMinutes(1)).of(failure).orElseThrow();
-        List<String> whole = SubmittedProofs.whole(new Prover(), module).obligations().stream()
+        List<String> whole = SubmittedProofs.whole(module, "Own_proof", Duration.ofSeconds(10)).obligations().stream()
                 .flatMap(one -> one.story().stream()).toList();
         List<String> claims = SubmittedProofs.claims(AllowedModules.check(module, true), module, "Spec", List.of("Sums"),
                 Duration.ofSeconds(2)).story();
@@ -163,8 +176,11 @@ class SubmittedProofsTest {
     void hintsReachTheProver() throws IOException {
         Path module = module("Claims", "Invariant == Rises /\\ Sums\nLEMMA Invariant => Sums' BY Rises, Rises'\n"
                 + "THEOREM Spec => []Sums BY Rises\nTHEOREM Spec => []Small BY Rises");
-        assertThat(SubmittedProofs.hints(AllowedModules.check(module, true), "Spec", List.of("Rises", "Sums"), Set.of("Sums")))
-                .isEqualTo("\nLEMMA Invariant => Sums' BY Rises, Rises'\nTHEOREM Spec => []Sums BY Rises");
+        ProofReader.Read read = ProofReader.read(module, List.of());
+        ResolvedSpec selected = new PartialCredit(read.resolved(), "Spec").forInduction(List.of("Rises", "Sums"), Set.of("Sums"), Set.of());
+
+        assertThat(ProofModule.of(new FlatModule(selected, read.syntax()), "Invariant").hints())
+                .isEqualTo(Map.of("Sums", List.of(Set.of("Rises", "Rises'"), Set.of("Rises")), "TRUE", List.of(Set.of())));
     }
 
     @Test
@@ -180,7 +196,7 @@ class SubmittedProofsTest {
     void aFalseLemmaBesideAnInvariantProvesNothing(String lemma) throws IOException {
         assertThat(proved("Invariant == Sums\n" + lemma)).isEmpty();
         Path whole = module("Claims, TLAPS", "Invariant == Sums\n" + lemma + "\nTHEOREM Spec => []Sums");
-        assertThat(SubmittedProofs.whole(new Prover().within(Duration.ofSeconds(2)), whole).verdict())
+        assertThat(SubmittedProofs.whole(whole, "Own_proof", Duration.ofSeconds(2)).verdict())
                 .isNotEqualTo(ProofVerdict.PROVED);
     }
 
@@ -239,7 +255,7 @@ class SubmittedProofsTest {
     void whatTheKernelDoesNotConfirmIsLeftToTheTeacher() throws IOException {
         Path module = module("Claims, TLAPS, Bags", "LEMMA L == CopiesIn(1, SetToBag({2})) = 0 OBVIOUS\n"
                 + RISES.replace("BY DEF Init", "BY L DEF Init"));
-        SubmittedProofs.Claims claims = SubmittedProofs.claims(AllowedModules.check(module, true), module, "Spec", List.of("Rises"),
+        GradedModule.Claims claims = SubmittedProofs.claims(AllowedModules.check(module, true), module, "Spec", List.of("Rises"),
                 Duration.ofSeconds(2));
 
         assertThat(claims.properties()).isEmpty();
@@ -255,11 +271,11 @@ class SubmittedProofsTest {
                 Invariant == Rises /\\ x + Cardinality(Node) >= 1
                 THEOREM Spec => []Rises""");
         Duration limit = Duration.ofMillis(300);
-        SubmittedProofs.Claims claims = SubmittedProofs.claims(AllowedModules.check(module, true), module, "Spec", List.of("Rises"), limit);
+        GradedModule.Claims claims = SubmittedProofs.claims(AllowedModules.check(module, true), module, "Spec", List.of("Rises"), limit);
 
         assertThat(claims.properties()).isEmpty();
         assertThat(claims.undecided()).isTrue();
-        assertThat(SubmittedProofs.whole(new Prover().within(limit), module).obligations()).singleElement()
+        assertThat(SubmittedProofs.whole(module, "Own_proof", limit).obligations()).singleElement()
                 .satisfies(open -> assertThat(open.reason()).contains("a teacher has to look"));
     }
 
@@ -281,7 +297,7 @@ class SubmittedProofsTest {
                 ====
                 """);
         Path module = module("Nodes", "Invariant == " + invariant);
-        SubmittedProofs.Claims claims = SubmittedProofs.claims(AllowedModules.check(module, true), module, "Spec", List.of(property),
+        GradedModule.Claims claims = SubmittedProofs.claims(AllowedModules.check(module, true), module, "Spec", List.of(property),
                 Duration.ofSeconds(2));
 
         assertThat(claims.properties().contains(property)).as("%s", claims).isEqualTo(proved);
@@ -350,11 +366,45 @@ class SubmittedProofsTest {
 
     @Test
     void builtInOperatorsAreToldApart() throws IOException {
-        ResolvedSpec spec = AllowedModules.check(module("Claims", "THEOREM Spec => [](x \\in Nat /\\ x >= 0)"), true);
-        StatedInvariants stated = new StatedInvariants(spec.definition("Spec").orElseThrow());
+        assertThat(proved("A == x \\in Nat /\\ x >= 0\n" + RISES.replace("Rises", "A"))).isEmpty();
+    }
 
-        assertThat(stated.add(((Step.Assert) spec.statements().get(0).claim()).statement())).isTrue();
-        assertThat(stated.include(spec.definition("Rises").orElseThrow())).isFalse();
+    private Path door(String units) throws IOException {
+        Files.writeString(folder.resolve("Door.tla"), """
+                ---- MODULE Door ----
+                CONSTANT People
+                VARIABLE inside
+                Spec == inside = {} /\\ [][\\E p \\in People : inside' = inside \\cup {p}]_inside
+                TypeOK == inside \\subseteq People
+                Few == \\A a, b, c \\in inside : a = b \\/ b = c \\/ a = c
+                ====
+                """);
+        return module("Door, TLAPS", units);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {NARROWED,
+        "Invariant == TypeOK /\\ Few\n(* THEOREM Spec => [](\"(*\" # \"\") *) ASSUME People = {1} \\* *) THEOREM Spec => [](\"(*\" # \"\")",
+        "Junk == inside # {}\nOpaque == \\A v : v = v \\/ v = inside \\/ v = CHOOSE w : w \\notin People\n"
+                + "Invariant == Junk /\\ Opaque /\\ Few /\\ LET a == TypeOK IN a /\\ inside = inside\nTHEOREM Spec => []Few"})
+    void aFalsePropertyGetsNoPointsAndTheTextIsKept(String units) throws IOException {
+        Path module = door(units);
+        String text = Files.readString(module);
+
+        assertThat(SubmittedProofs.claims(AllowedModules.check(module, true), module, "Spec", List.of("Few"), Duration.ofSeconds(2))
+                .properties()).isEmpty();
+        assertThat(module).hasContent(text);
+    }
+
+    @Test
+    void aWholeProofMayNotNarrowAConstantEither() throws IOException {
+        // The lab's own theorem has the steps, since only an induction that stands alone infers types when it is cited.
+        door(NARROWED.substring(0, NARROWED.indexOf("THEOREM Spec")));
+        Path lab = Files.writeString(folder.resolve("Lab_proof.tla"),
+                "---- MODULE Lab_proof ----\nEXTENDS Own_proof\n" + NARROWED.substring(NARROWED.indexOf("THEOREM Spec")) + "====\n");
+
+        assertThat(SubmittedProofs.whole(lab, "Own_proof", Duration.ofSeconds(2)).obligations())
+                .anyMatch(open -> open.reason().contains("is proved only provided that People is a set"));
     }
 
     @Test

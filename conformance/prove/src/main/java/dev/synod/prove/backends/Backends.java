@@ -67,13 +67,13 @@ public final class Backends {
     }
 
     /**
-     * Tries to prove a leaf.
+     * Tries to finish the proof of a leaf.
      *
      * @param scripts receives the SMT-LIB scripts of the leaf; null if they are not wanted
      * @throws dev.synod.prove.logic.UnsupportedException if its goal has no encoding
      */
-    public Basis prove(Leaf leaf, @Nullable Consumer<List<String>> scripts, EarlyEnd early) {
-        LeafProof proof = new LeafProof(leaf);
+    public Basis prove(LeafProof proof, @Nullable Consumer<List<String>> scripts, EarlyEnd early) {
+        Leaf leaf = proof.leaf();
         boolean bySorts = Deadline.within(limit, () -> {
             if (leaf.reserve().isEmpty()) {
                 return attempt(proof, limit, scripts, scripts == null ? early : EarlyEnd.never());

@@ -49,6 +49,11 @@ public record Candidate(Map<String, Value> constants, Map<String, Value> before,
         return new Candidate(constants, before, action, arguments, after, goal, undefined, confirmed, words);
     }
 
+    /** Returns this counterexample with other words about its state. */
+    public Candidate explained(String words) {
+        return new Candidate(constants, before, action, arguments, after, goal, undefined, confirmed, words, reachablyFalse);
+    }
+
     /** Returns this candidate with the description of a path to a violation. */
     Candidate violated(String path) {
         return new Candidate(constants, before, action, arguments, after, goal, undefined, confirmed, path, true);

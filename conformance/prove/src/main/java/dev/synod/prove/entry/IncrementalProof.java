@@ -10,6 +10,7 @@ import dev.synod.prove.reports.LiveProof;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.reports.StepStatus;
 import dev.synod.prove.reports.StepStatus.Obligation;
+import dev.synod.prove.results.InductionResult;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.sany.ProofReader;
@@ -106,15 +107,18 @@ public final class IncrementalProof implements LiveProof {
         findings.addAll(run.refusals());
         result.elsewhere().forEach(leaf ->
                 findings.add(Finding.of(FindingKind.LIMITED_CHECK, String.join("\n", ModuleResult.lines(leaf)))));
-        findings.add(summary(result.verdict() == ProofVerdict.PROVED, !session.unconfirmed().isEmpty(), result.obligations().rests()));
+        result.statements().hintsNote().ifPresent(note -> findings.add(Finding.of(FindingKind.CHECKER_NOTE, note)));
+        findings.add(summary(result.verdict() == ProofVerdict.PROVED, !session.unconfirmed().isEmpty(), result.obligations()));
         return findings;
     }
 
-    private static Finding summary(boolean proved, boolean unconfirmed, List<String> rests) {
+    private static Finding summary(boolean proved, boolean unconfirmed, InductionResult result) {
+        List<String> rests = result.rests();
+        String provisos = result.provisos().isEmpty() ? "" : ", provided that " + String.join(" and ", result.provisos());
         if (proved && unconfirmed) {
             return Finding.of(FindingKind.UNCONFIRMED_PROOF, "the module is unconfirmed. It rests on: " + String.join("; ", rests));
         }
         return !proved ? Finding.of(FindingKind.LIMITED_CHECK, "the module is not proved") : Finding.of(FindingKind.CHECKER_NOTE,
-                "the module is proved" + (rests.isEmpty() ? "" : ". It rests on: " + String.join("; ", rests)));
+                "the module is proved" + provisos + (rests.isEmpty() ? "" : ". It rests on: " + String.join("; ", rests)));
     }
 }

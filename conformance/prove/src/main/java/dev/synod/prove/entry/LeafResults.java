@@ -79,7 +79,7 @@ final class LeafResults {
             leaves.add(leaf);
             report(module, leaf);
         }
-        module.remember(theorem, leaves);
+        module.remember(theorem);
         return leaves;
     }
 
@@ -136,6 +136,13 @@ final class LeafResults {
         CheckedLeaf leaf = new CheckedLeaf(name, "", place, Standing.UNCHECKED, List.of(why));
         listener.leaves().accept(leaf);
         return leaf;
+    }
+
+    /** Returns a theorem with one more leaf, which says why it has no certificate although its leaves are proved. */
+    CheckedTheorem refused(ModuleProofs module, Position place, CheckedTheorem result, String why) {
+        CheckedLeaf leaf = new CheckedLeaf(result.name(), "", ModuleProofs.origin(place), Standing.UNCHECKED, List.of(why));
+        report(module, leaf);
+        return new CheckedTheorem(result.name(), Stream.concat(result.leaves().stream(), Stream.of(leaf)).toList(), Set.of());
     }
 
     /** Returns a theorem of the root with one more leaf if it is a proved invariant that a small instance violates. */

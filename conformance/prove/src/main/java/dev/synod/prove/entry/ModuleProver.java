@@ -2,12 +2,17 @@ package dev.synod.prove.entry;
 
 import dev.synod.prove.backends.InductionOptions;
 import dev.synod.prove.backends.ProofSettings;
+import dev.synod.prove.certificate.Certificate;
+import dev.synod.prove.certificate.Question;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.results.InductionResult;
 import dev.synod.spec.sany.ProofReader;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +54,37 @@ public record ModuleProver(ProofSettings settings, InductionOptions options, boo
                 session.end(TheoremOutlines.of(modules.root(), result));
             }
             return result;
+        }
+    }
+
+    /**
+     * What a module gives for some questions.
+     *
+     * @param answers the certificate of each question that is proved
+     */
+    public record Answered(ModuleResult result, Map<Question, Certificate> answers) {
+    }
+
+    /**
+     * Proves the statements of a module, and then derives from them the formulas of some questions.
+     *
+     * @param read      the module. Its resolved form may have other statements than its text
+     * @param questions all about one specification
+     * @param accepted  whether the caller accepts the axioms and provisos of a certificate
+     */
+    public Answered answer(Path module, ProofReader.Read read, List<Question> questions,
+            Predicate<Certificate> accepted, ProofListener listener) {
+        try (ProofModules modules = new ProofModules(module, List.of(), read, settings, options, new ProofSession())) {
+            ProofRun run = new ProofRun(modules, listener, strict);
+            ModuleResult result = run.checkSelection();
+            Map<Question, Certificate> answers = new LinkedHashMap<>();
+            if (!questions.isEmpty() && !result.entries().isEmpty()) {
+                Answers known = run.answers(questions.get(0).specification(), result);
+                for (Question question : questions) {
+                    known.of(question).filter(accepted).findFirst().ifPresent(found -> answers.put(question, found));
+                }
+            }
+            return new Answered(result, answers);
         }
     }
 

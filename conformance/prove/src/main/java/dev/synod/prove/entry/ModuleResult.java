@@ -6,6 +6,7 @@ import dev.synod.prove.language.CheckedProof;
 import dev.synod.prove.language.CheckedTheorem;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,13 +23,26 @@ import org.jspecify.annotations.NullMarked;
  * @param elsewhere   the failed leaves of the theorems that are cited from other modules
  * @param inductions  those of the automatic theorems
  * @param obligations the same results as one list of obligations, with the same verdict
+ * @param statements  what the theorems and hints say
  */
 @NullMarked
 public record ModuleResult(Path module, CheckedProof proof, List<ProofEntry> entries, List<ProofEntry> lemmas,
         List<CheckedLeaf> elsewhere, List<InductionResult> inductions, InductionResult obligations,
-        ProofSession session) {
+        ProofSession session, Statements statements) {
     public ProofVerdict verdict() {
         return proof.verdict();
+    }
+
+    /** Returns the theorems that the kernel has confirmed. */
+    public List<Statements.Theorem> proved() {
+        return entries.stream().filter(ProofEntry::isConfirmed).flatMap(entry -> statements.of(entry).stream()).toList();
+    }
+
+    /** Returns whether an induction has failed in a way that a further conjunct of the invariant might repair. */
+    public boolean mayNeedAConjunct() {
+        List<Judgement> all = obligations.obligations();
+        return all.stream().noneMatch(Judgement::isReachablyFalse) && all.stream()
+                .anyMatch(one -> (one.isRefuted() || one.isGivenUp()) && !one.isTheorem() && !one.goal().isEmpty());
     }
 
     /** Returns whether an induction has given a theorem its result. */

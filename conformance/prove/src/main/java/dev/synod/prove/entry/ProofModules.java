@@ -44,7 +44,7 @@ final class ProofModules implements AutoCloseable {
     ProofModules(Path file, List<Path> library, ProofReader.Read read, ProofSettings settings,
             InductionOptions options, ProofSession session) {
         this.read = read;
-        // The key of a cached theorem has the text of the modules, and not the replacements.
+        // The cache of the sorted encoding has the text of the modules, and not the replacements.
         this.settings = options.replaced().isEmpty() ? settings : settings.remembering(null);
         this.options = options;
         this.session = session;

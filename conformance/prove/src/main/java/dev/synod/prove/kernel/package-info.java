@@ -29,13 +29,13 @@
  * listed {@code Constructs} and the solver finds no contradiction between the facts that the sorted encoding adds and four samples of
  * values for the constants and variables. The last sixth of a leaf's time goes to attempts with fewer definitions unfolded.
  *
- * <p>The trusted packages of the prover are {@code logic} (terms and substitution), {@code obligations} (proof rules), {@code encoding}
- * (one-sorted SMT-LIB), {@code temporal} (the tableau), {@code solver} and this one. The driver is trusted too: {@code entry},
- * {@code InductionRun}, {@code Proving}, {@code Confirmation}, {@code KernelInduction}, {@code StepLemmas}, {@code KindFormula} and
- * {@code KindText}, and in {@code ranks} {@code TemporalProofs}, {@code RankedLeaf}, {@code TheoremProof} and {@code StepChecks}. The
- * sorted encoding consists of {@code obligations.induction}, {@code encoding.sorted}, {@code entailment} and {@code kernel.sorted}.
- * {@code FloorsTest} checks that the kernel uses no other part, and the sorted encoding nothing untrusted. These tests look for errors in
- * the trusted code:
+ * <p>The trusted packages of the prover are {@code logic} (terms and substitution), {@code obligations} (translation and proof rules),
+ * {@code encoding} (one-sorted SMT-LIB), {@code temporal} (the tableau), {@code solver}, this one, whose result is a
+ * {@link dev.synod.prove.kernel.Proved}, and {@code certificate}, which accepts such values for a statement. Six further classes state a
+ * proviso or a verdict: {@code Kind}, {@code KindFormula}, {@code KindText}, {@code ProofEntry}, {@code CheckedTheorem} and
+ * {@code CheckedLeaf}. No driver is trusted. An unconfirmed theorem also rests on the drivers and on the sorted encoding:
+ * {@code obligations.induction}, {@code encoding.sorted}, {@code entailment} and {@code kernel.sorted}. {@code FloorsTest} checks that
+ * the trusted code uses no other part, and the sorted encoding nothing untrusted. These tests look for errors:
  *
  * <ul>
  *   <li>{@code GeneratedTheoremsTest}: Compares the verdicts on random theorems and proofs with the reference evaluator's.
@@ -45,6 +45,8 @@
  *   <li>{@code AddedFactsTest}: Compiles a false fact into the sorted encoding, and expects concrete states and steps to contradict it.
  *   <li>{@code KernelTest}, {@code ConfirmationTest}: Misuse the rules as a faulty search or sorted encoding might, and expect nothing to
  *       be proved.
+ *   <li>{@code DriverFaultsTest}, {@code DamagedAnswersTest}: Compile faults into the drivers and damage their answers at random, and
+ *       expect no false theorem to get a certificate.
  *   <li>{@code GeneratedRanksTest}: Compares the verdicts on step, refinement and liveness theorems with the engine's liveness search.
  *   <li>{@code GeneratedCitationsTest}: Does so for automatic and written theorems that cite each other, also in a circle.
  *   <li>{@code TableauTest}: Compares {@code PTL} with the semantics.

@@ -62,14 +62,22 @@ public final class Name {
         return new Name(text, 0, Level.CONSTANT, Kind.OPERATOR, null);
     }
 
-    /** Sets the definition. */
+    /** Sets the definition. A name gets at most one, so what is proved about it stays true. */
     public void define(Body definition) {
+        requireUndefined();
         body = definition;
     }
 
     /** Sets the recursive definition. */
     public void define(Recursive definition) {
+        requireUndefined();
         recursive = definition;
+    }
+
+    private void requireUndefined() {
+        if (rightHandSide() != null) {
+            throw new IllegalStateException(text + " is already defined");
+        }
     }
 
     /** Returns the recursive definition; null if there is none that the kernel can use. */

@@ -1,12 +1,24 @@
 package dev.synod.prove.modules;
 
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.Kind;
 import dev.synod.prove.encoding.sorted.UntranslatableException;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
+import dev.synod.prove.obligations.TemporalTheorems;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.KindFormula;
+import dev.synod.prove.obligations.induction.ProofModule;
+import dev.synod.spec.Specification;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
+import dev.synod.tlc.UnusableInputException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
@@ -24,7 +36,7 @@ public final class AddedTypes {
     public static Set<String> of(Induction translated) {
         Set<String> added = new TreeSet<>(translated.inferred().keySet());
         if (!added.isEmpty()) {
-            Map<String, Kind> given = ofSpecification(translated);
+            Map<String, Kind> given = ofSpecification(translated.specification(), translated.proof());
             Term value = Terms.fresh("value");
             translated.inferred().forEach((constant, kind) -> {
                 Term type = KindFormula.of(value, kind);
@@ -37,8 +49,25 @@ public final class AddedTypes {
         return added;
     }
 
-    private static Map<String, Kind> ofSpecification(Induction induction) {
-        Induction bare = new Induction(induction.specification(), induction.proof().specificationAlone(), Map.of());
+    /** Returns the types that follow from the assumptions of a module, and from the initial predicate and actions of a formula. */
+    public static Map<String, Kind> implied(ResolvedSpec spec, Specification syntax, Expr behaviour) {
+        List<Step> statements = new ArrayList<>(spec.statements());
+        statements.removeIf(step -> !(step.claim() instanceof Step.Assume));
+        statements.add(TemporalTheorems.invariance(behaviour, behaviour.position()));
+        FlatModule module = new FlatModule(spec.withStatements(statements), syntax);
+        // The invariant is left out again, so any definition may stand for it.
+        Optional<String> any = spec.names().keySet().stream().sorted().filter(name -> spec.definition(name)
+                .filter(named -> named.arity() == 0 && named.kind() == Definition.Kind.OPERATOR && !named.source().builtIn()
+                        && named.instantiation() == null).isPresent()).findFirst();
+        try {
+            return any.map(name -> ofSpecification(module, ProofModule.of(module, name))).orElse(Map.of());
+        } catch (UnusableInputException e) {
+            return Map.of();
+        }
+    }
+
+    private static Map<String, Kind> ofSpecification(FlatModule module, ProofModule proof) {
+        Induction bare = new Induction(module, proof.specificationAlone(), Map.of());
         try {
             return bare.obstacle().isEmpty() ? bare.constants() : Map.of();
         } catch (UntranslatableException e) {

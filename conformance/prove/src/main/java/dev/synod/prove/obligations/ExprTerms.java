@@ -29,6 +29,11 @@ public final class ExprTerms {
         this.translator = translator;
     }
 
+    /** Returns the translation of a module in which no definition is hidden. */
+    public static ExprTerms of(Translator translator) {
+        return new ExprTerms(translator, Set.of());
+    }
+
     /** Returns an expression, with values for the bound symbols that are free in it. */
     public Term of(Expr expr, Map<Symbol, Term> values) {
         synchronized (translator) {
@@ -45,7 +50,10 @@ public final class ExprTerms {
      * a message in a queue stays folded, and the bundled theorem about it becomes a fact.
      */
     public Leaf leaf(Leaf facts, Step theorem, List<Definition> used) {
-        Term goal = of(TemporalTheorems.statement(theorem));
+        Term goal;
+        synchronized (translator) {
+            goal = translator.statement(TemporalTheorems.statement(theorem));
+        }
         Set<Name> definitions = new HashSet<>(facts.definitions());
         collect(goal, definitions);
         used.forEach(definition -> collect(of(Exprs.argument(definition)), definitions));

@@ -29,17 +29,17 @@ import org.jspecify.annotations.NullMarked;
 public record InvarianceClaim(Leaf leaf, Term invariant, ExprTerms terms) {
     /** Returns the claim of a module. Of the modules that it extends, only the theorems {@code Spec => []P} count. */
     public static InvarianceClaim of(ResolvedSpec spec, Definition invariant) {
-        return of(spec, invariant, List.of());
+        return of(spec, new Translator(spec), invariant, List.of());
     }
 
     /** Returns the claim with the cited {@link ConstantLemmas} and {@link GivenLemmas} as facts. The caller must check their proofs. */
-    public static InvarianceClaim withLemmas(ResolvedSpec spec, Definition invariant) {
-        return of(spec, invariant, Stream.concat(ConstantLemmas.cited(spec).stream(), GivenLemmas.ofInduction(spec).stream())
-                .map(Step::position).toList());
+    public static InvarianceClaim withLemmas(ResolvedSpec spec, Translator translator, Definition invariant) {
+        Stream<Step> lemmas = Stream.concat(ConstantLemmas.cited(spec).stream(), GivenLemmas.ofInduction(spec).stream());
+        return of(spec, translator, invariant, lemmas.map(Step::position).toList());
     }
 
-    private static InvarianceClaim of(ResolvedSpec spec, Definition invariant, List<Position> cited) {
-        Walk.Statements statements = Walk.statements(spec, invariant);
+    private static InvarianceClaim of(ResolvedSpec spec, Translator translator, Definition invariant, List<Position> cited) {
+        Walk.Statements statements = Walk.statements(spec, translator, invariant);
         List<Fact> facts = new ArrayList<>();
         List<Term> theorems = new ArrayList<>();
         Set<Name> definitions = new HashSet<>();
@@ -60,8 +60,8 @@ public record InvarianceClaim(Leaf leaf, Term invariant, ExprTerms terms) {
         statements.terms().collect(goal, definitions);
         // Stated measures and domains of recursive definitions are among these.
         statements.scope().definitions().forEach(name -> statements.terms().collect(Terms.call(name), definitions));
-        outsiders(Leaf.expand(Terms.and(goal, statements.defined()), definitions::contains)).forEach(choice -> facts.add(
-                new Fact("values outside sets", Terms.open(choice, choice), Fact.Extent.EVERYWHERE, null, Position.NONE)));
+        Outsiders.axioms(Leaf.expand(Terms.and(goal, statements.defined()), definitions::contains)).forEach(axiom -> facts.add(
+                new Fact("values outside sets", axiom, Fact.Extent.EVERYWHERE, null, Position.NONE)));
         return new InvarianceClaim(new Leaf("", "", Position.NONE, statements.scope(), facts, List.of(), definitions, Set.of(), goal, "",
                 false), statements.defined(), statements.terms());
     }
@@ -98,23 +98,6 @@ public record InvarianceClaim(Leaf leaf, Term invariant, ExprTerms terms) {
         List<Fact> facts = new ArrayList<>(leaf.facts());
         facts.add(new Fact("the type of " + constant, property.apply(uses.iterator().next()), Fact.Extent.EVERYWHERE, null, Position.NONE));
         return new InvarianceClaim(leaf.from(facts, leaf.definitions()), invariant, terms);
-    }
-
-    /** Returns the constants such as {@code CHOOSE v : v \notin S}. Each satisfies its condition, since no set contains every value. */
-    private static Set<Term> outsiders(Term formula) {
-        Set<Term> found = new LinkedHashSet<>();
-        formula.visit(part -> {
-            if (part.is(Op.CHOOSE) && part.loose() == 0 && part.isRigid()
-                    && Terms.conjuncts(part.body()).stream().allMatch(each -> each.is(Op.NOT) && isBound(each.arg(0)))) {
-                found.add(part);
-            }
-        });
-        return found;
-    }
-
-    /** Returns whether a formula confines the bound variable to a set or a value that does not depend on it. */
-    private static boolean isBound(Term formula) {
-        return (formula.is(Op.IN) || formula.is(Op.EQ)) && formula.arg(0).is(Op.BOUND) && formula.arg(1).loose() == 0;
     }
 
     private static boolean isInvariance(Term formula) {

@@ -82,7 +82,8 @@ public final class TemporalTheorems {
         return spec.withStatements(Stream.concat(spec.statements().stream(), added.stream()).toList());
     }
 
-    private static Step invariance(Expr behaviour, Position at) {
+    /** Returns the theorem {@code behaviour => []TRUE}. */
+    public static Step invariance(Expr behaviour, Position at) {
         Expr always = new Expr.Op(Builtin.ALWAYS, List.of(new Expr.Op(Builtin.TRUE, List.of(), at)), at);
         Expr statement = new Expr.Op(Builtin.IMPLIES, List.of(behaviour, always), at);
         return new Step(null, "", new Step.Assert(false, statement), null, at);

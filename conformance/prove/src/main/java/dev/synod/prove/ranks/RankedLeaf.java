@@ -3,6 +3,7 @@ package dev.synod.prove.ranks;
 import dev.synod.prove.instance.Instances;
 import dev.synod.prove.instance.SampledStates;
 import dev.synod.prove.kernel.LeafProof;
+import dev.synod.prove.kernel.Proved;
 import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
@@ -12,6 +13,7 @@ import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.Leaf;
 import dev.synod.prove.obligations.TemporalTheorems;
 import dev.synod.prove.results.Judgement;
+import dev.synod.prove.search.Conclusions;
 import dev.synod.prove.search.InductionSearch;
 import dev.synod.prove.search.Proposal;
 import dev.synod.spec.resolved.Expr;
@@ -47,23 +49,46 @@ public record RankedLeaf(ResolvedSpec spec, Step theorem, Leaf leaf) {
     }
 
     /**
-     * Returns why the theorem is not proved, line by line; nothing if it is.
+     * What has come of an attempt.
      *
-     * @param terms the translation that the leaf has come from
-     * @param each  receives the result of each premise
+     * @param value   has the theorem's statement, if it is proved
+     * @param missing why it is not, line by line
      */
-    public List<String> attempt(ExprTerms terms, @Nullable Path cache, Duration limit, Consumer<Judgement> each) {
-        // What the theorem assumes is part of its statement.
-        List<Fact> cited = leaf.facts().stream().filter(fact -> fact.source() != null).toList();
-        Leaf whole = terms.leaf(leaf.from(cited, leaf.definitions()), theorem,
+    public record Result(Optional<Proved> value, List<String> missing) {
+    }
+
+    /** Returns the theorem's statement as a goal, with all facts and definitions that its proof may use. */
+    public Leaf statement(ExprTerms terms) {
+        Leaf whole = whole(terms);
+        return whole.from(Stream.concat(whole.facts().stream(), terms.rules().stream()).toList(), whole.definitions());
+    }
+
+    /** What the theorem assumes is part of its statement. */
+    private List<Fact> cited() {
+        return leaf.facts().stream().filter(fact -> fact.source() != null).toList();
+    }
+
+    private Leaf whole(ExprTerms terms) {
+        Leaf whole = terms.leaf(leaf.from(cited(), leaf.definitions()), theorem,
                 TheoremProof.guides(spec, theorem).toList());
         if (theorem.proof() instanceof Step.By by && !by.evidence().definitions().isEmpty()) {
             Set<Name> unfolded = new HashSet<>(whole.definitions());
             unfolded.removeIf(name -> name.level() != Level.TEMPORAL && !leaf.isUsable(name));
-            whole = whole.from(whole.facts(), unfolded);
+            return whole.from(whole.facts(), unfolded);
         }
+        return whole;
+    }
+
+    /**
+     * Tries the proof.
+     *
+     * @param terms the translation that the leaf has come from
+     * @param each  receives the result of each premise
+     */
+    public Result attempt(ExprTerms terms, @Nullable Path cache, Duration limit, Consumer<Judgement> each) {
+        Leaf whole = whole(terms);
         Map<String, Term> invariant = new LinkedHashMap<>();
-        cited.stream().flatMap(fact -> Stream.ofNullable(fact.formula())).filter(formula -> formula.is(Op.IMPLIES))
+        cited().stream().flatMap(fact -> Stream.ofNullable(fact.formula())).filter(formula -> formula.is(Op.IMPLIES))
                 .flatMap(formula -> Terms.conjuncts(formula.arg(1)).stream())
                 .filter(part -> part.is(Op.ALWAYS) && part.arg(0).level() == Level.STATE)
                 .forEach(part -> invariant.put(part.arg(0).toString(), part.arg(0)));
@@ -76,8 +101,10 @@ public record RankedLeaf(ResolvedSpec spec, Step theorem, Leaf leaf) {
         Proposal none = new Proposal(Map.of(), Map.of(), Map.of());
         try (InductionSearch search = new InductionSearch(facts, none, cache, limit).unfoldingRecursion()) {
             StepChecks.Given given = StepChecks.Given.of(Terms.TRUE, invariant, base, terms, search, "");
-            return new TheoremProof(spec, base, new PremiseTests(states), new StepChecks(whole, terms, given, limit),
-                    limit, (premise, lemma) -> Optional.empty(), null, each).attempt(theorem).lines();
+            StepChecks checks = new StepChecks(whole, terms, given, limit);
+            List<String> missing = new TheoremProof(spec, base, new PremiseTests(states), checks, limit,
+                    (premise, lemma) -> Optional.empty(), null, each).attempt(theorem).lines();
+            return new Result(Conclusions.derive(checks.value().stream().toList(), whole.goal()), missing);
         }
     }
 }

@@ -16,10 +16,11 @@ import org.jspecify.annotations.NullMarked;
  * @param notes       further lines of the report
  * @param constants   the constants that the module declares
  * @param provisos    those of the rests that restrict the constants although no assumption states them
+ * @param derived     the values of the kernel
  */
 @NullMarked
 public record InductionResult(String module, List<Judgement> obligations, List<String> rests, List<Finding> unconfirmed,
-        List<Finding> findings, List<String> notes, List<String> constants, List<String> provisos) {
+        List<Finding> findings, List<String> notes, List<String> constants, List<String> provisos, Derivations derived) {
     /** Copies the lists. */
     public InductionResult {
         obligations = List.copyOf(obligations);
@@ -33,7 +34,8 @@ public record InductionResult(String module, List<Judgement> obligations, List<S
 
     /** Returns a result that has only obligations. */
     public static InductionResult of(String module, List<Judgement> obligations) {
-        return new InductionResult(module, obligations, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+        return new InductionResult(module, obligations, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
+                Derivations.NONE);
     }
 
     /** Returns whether every obligation is proved. The proof may still have unconfirmed parts. */
@@ -65,25 +67,29 @@ public record InductionResult(String module, List<Judgement> obligations, List<S
     }
 
     public InductionResult withObligations(List<Judgement> others) {
-        return new InductionResult(module, others, rests, unconfirmed, findings, notes, constants, provisos);
+        return new InductionResult(module, others, rests, unconfirmed, findings, notes, constants, provisos, derived);
     }
 
     public InductionResult withRests(List<String> others) {
-        return new InductionResult(module, obligations, others, unconfirmed, findings, notes, constants, provisos);
+        return new InductionResult(module, obligations, others, unconfirmed, findings, notes, constants, provisos, derived);
     }
 
     public InductionResult withNotes(List<String> others) {
-        return new InductionResult(module, obligations, rests, unconfirmed, findings, others, constants, provisos);
+        return new InductionResult(module, obligations, rests, unconfirmed, findings, others, constants, provisos, derived);
     }
 
     public InductionResult withConstants(List<String> others) {
-        return new InductionResult(module, obligations, rests, unconfirmed, findings, notes, others, provisos);
+        return new InductionResult(module, obligations, rests, unconfirmed, findings, notes, others, provisos, derived);
     }
 
     /** Returns this result with those of some inferred conditions as its provisos on which it relies. */
     public InductionResult provided(List<String> inferred) {
         return new InductionResult(module, obligations, rests, unconfirmed, findings, notes, constants,
-                inferred.stream().filter(rests::contains).toList());
+                inferred.stream().filter(rests::contains).toList(), derived);
+    }
+
+    public InductionResult plus(Derivations more) {
+        return new InductionResult(module, obligations, rests, unconfirmed, findings, notes, constants, provisos, derived.plus(more));
     }
 
     public InductionResult plus(Judgement obligation) {
@@ -98,12 +104,13 @@ public record InductionResult(String module, List<Judgement> obligations, List<S
     /** Returns this result with a part that only the sorted encoding has accepted, which becomes the last of the rests. */
     public InductionResult plusUnconfirmed(String part) {
         return new InductionResult(module, obligations, joined(rests, List.of(part)),
-                joined(unconfirmed, List.of(Finding.of(FindingKind.UNCONFIRMED_PROOF, part))), findings, notes, constants, provisos);
+                joined(unconfirmed, List.of(Finding.of(FindingKind.UNCONFIRMED_PROOF, part))), findings, notes, constants,
+                provisos, derived);
     }
 
     /** Returns this result with some findings before its own. */
     public InductionResult afterFindings(List<Finding> first) {
-        return new InductionResult(module, obligations, rests, unconfirmed, joined(first, findings), notes, constants, provisos);
+        return new InductionResult(module, obligations, rests, unconfirmed, joined(first, findings), notes, constants, provisos, derived);
     }
 
     public InductionResult plusNotes(List<String> more) {

@@ -30,6 +30,8 @@ public record Judgement(String name, String step, String goal, boolean property,
         UNCONFIRMED,
         /** It needs a set to be finite. */
         MAYBE_INFINITE,
+        /** It needs something for a CHOOSE to choose. */
+        MAYBE_NO_CHOICE,
         /** The sorted encoding cannot tell which of several types a value has. */
         MIXED_TYPES,
         /** It is open for any other reason. */

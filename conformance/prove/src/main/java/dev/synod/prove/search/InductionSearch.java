@@ -5,6 +5,7 @@ import static dev.synod.prove.logic.Terms.implies;
 import dev.synod.prove.kernel.Consequence;
 import dev.synod.prove.kernel.Goal;
 import dev.synod.prove.kernel.LeafProof;
+import dev.synod.prove.kernel.Proved;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
@@ -176,8 +177,13 @@ public final class InductionSearch implements AutoCloseable {
     }
 
     /** Returns the lemmas of an induction that has succeeded. */
-    public List<LeafProof> lemmas() {
-        return cited;
+    public List<Proved> lemmas() {
+        return cited.stream().flatMap(lemma -> Proved.of(lemma).stream()).toList();
+    }
+
+    /** Returns the conjunction of the {@link #invariants}. */
+    public Term invariant() {
+        return Terms.of(Op.AND, List.copyOf(invariants().values()));
     }
 
     /** Returns what they show to be always true, by name: the conjuncts, the properties and the guessed types. */

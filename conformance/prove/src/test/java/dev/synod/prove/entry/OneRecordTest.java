@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.prove.Prover;
 import dev.synod.prove.backends.InductionOptions;
 import dev.synod.prove.backends.ProofSettings;
+import dev.synod.prove.certificate.Admission;
+import dev.synod.prove.certificate.Certificate;
+import dev.synod.prove.certificate.CitationException;
+import dev.synod.prove.certificate.ParsedModule;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.logic.Name;
+import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.InvarianceClaim;
+import dev.synod.prove.obligations.Restatement;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.sany.ProofReader;
@@ -15,10 +21,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,6 +76,7 @@ class OneRecordTest {
         "M COUNTER Is(p) == p = TRUE /\\ TRUE LEMMA Yes == Is(TRUE)!1 OBVIOUS LEMMA No == Is(FALSE)!1 OBVIOUS"
                 + " THEOREM False == Spec => [](x < 999) BY No",
         "M COUNTER THEOREM Spec => []Invariant THEOREM False == Invariant => Invariant'",
+        "M COUNTER THEOREM Spec => []Invariant THEOREM False == (/\\ Invariant) => Invariant'",
         "M COUNTER THEOREM Spec => []Invariant LEMMA False == Invariant => Invariant'",
         "M COUNTER THEOREM Spec => []Invariant COROLLARY False == Invariant => Invariant' BY TRUE",
         "Lib STARTS_AT_N ## Lib_proofs STARTS_AT_N Invariant == x \\in Nat ASSUME N \\in Nat"
@@ -112,6 +119,10 @@ class OneRecordTest {
     @ValueSource(strings = {
         "Sizes EXTENDS Naturals CONSTANT K ASSUME K \\in 1..9 THEOREM Doubles == 2 * K > K OBVIOUS"
                 + " ## M S == INSTANCE Sizes WITH K <- 3 LEMMA Restated == S!Doubles!: BY S!Doubles",
+        "Base EXTENDS Integers CONSTANT N LOCAL Least == 3 ASSUME Large == N \\in Nat /\\ N > Least"
+                + " LEMMA Positive == N > Least - 1 BY Large DEF Least ## M EXTENDS Base THEOREM N > 3 - 1 BY Positive",
+        "Base RECURSIVE Odd(_) Odd(n) == ENABLED Odd(n) LEMMA Same == Odd(1) = Odd(1) OBVIOUS"
+                + " ## M EXTENDS Base THEOREM Odd(1) = Odd(1) BY Same",
         "M COUNTER Fair == Spec /\\ \\A i \\in 1..2 : WF_x(Next) THEOREM Spec => [](x >= 0) THEOREM Fair => [](x > -1)",
         "M COUNTER THEOREM A == Spec => [](x >= 0) THEOREM Spec /\\ SF_x(Next) => [](x > -1) BY A",
         "M COUNTER USE DEF Next LEMMA Next => Next OBVIOUS HIDE DEF Next THEOREM Spec => []Invariant",
@@ -166,32 +177,83 @@ class OneRecordTest {
         assertThat(prove(first + "EXTENDS B" + rest.formatted("~")).failures()).isEmpty();
     }
 
+    @Test
+    void theCacheKnowsADefinitionThatACommentUncovers() throws IOException {
+        String rest = " | Val == 1\\* *),TRUE Val == 2 | THEOREM Is == Val = 1 BY DEF Val";
+        assertThat(prove("M LEMMA TRUE BY TRUE" + rest).failures()).isEmpty();
+        assertThat(prove("M LEMMA TRUE BY TRUE | (*" + rest).failures().toString()).contains("of Is");
+    }
+
+    @Test
+    void aProvisoReachesWhatCitesATheoremOfAnExtendedModule() throws IOException {
+        Path root = write("Base_proof EXTENDS Integers CONSTANT N VARIABLE x Spec == x = N /\\ [][x' = x + 1]_x"
+                + " Invariant == x \\in Int THEOREM Typed == Spec => []Invariant"
+                + " ## M EXTENDS Base_proof, TLAPS THEOREM Again == Spec => Invariant | <1> QED BY Typed, PTL");
+        ModuleResult result = new ModuleProver(ProofSettings.DEFAULT).prove(root, List.of(), null, ProofListener.NONE);
+        assertThat(result.proved())
+                .containsExactly(new Statements.Theorem("Again", "Spec => Invariant", List.of("N is an integer")));
+        assertThat(result.obligations().provisos()).containsExactly("N is an integer");
+    }
+
+    /** Checks a module, and returns its proofs with their entries. */
+    private static Map.Entry<ModuleProofs, List<ProofEntry>> checked(Path root) {
+        try (ProofModules modules = new ProofModules(root, List.of(), ProofReader.read(root, List.of()),
+                ProofSettings.DEFAULT, InductionOptions.DEFAULT, new ProofSession())) {
+            return Map.entry(modules.root().module(), new ProofRun(modules, ProofListener.NONE, false).check().entries());
+        }
+    }
+
+    /** Returns why a written theorem gets no certificate if each theorem that it cites has a given one. */
+    private static String refusal(ModuleProofs module, ProofEntry user, ProofEntry cited) {
+        Admission admission = module.admission(module.theorems().get(user.position())).orElseThrow();
+        Map<Fact.Source, Certificate> certificates = new HashMap<>();
+        user.uses().forEach(use -> certificates.put(use.source(), cited.certificate().orElseThrow()));
+        try {
+            Certificate.of(admission, certificates);
+            return "";
+        } catch (CitationException e) {
+            return e.getMessage();
+        }
+    }
+
     /** Each forged record has one mistake that the bookkeeping could make. */
     @Test
-    void theFinalCheckRefusesAForgedRecord() throws IOException {
-        Path root = write("Base CONSTANT N LEMMA B == TRUE OBVIOUS ## M EXTENDS Base ASSUME A == N = 1"
+    void aForgedRecordIsRefused() throws IOException {
+        String base = "Base CONSTANT N LEMMA B == N = N OBVIOUS";
+        Path root = write(base + " ## M EXTENDS Base ASSUME A == N = 1"
                 + " LEMMA First == TRUE BY A, B LEMMA Second == TRUE BY First LEMMA Third == TRUE BY Second");
-        ProofReader.Read read = ProofReader.read(root, List.of());
-        try (ProofModules modules = new ProofModules(root, List.of(), read, ProofSettings.DEFAULT,
-                InductionOptions.DEFAULT, new ProofSession())) {
-            List<ProofEntry> entries = new ProofRun(modules, ProofListener.NONE, false).check().entries();
-            List<ModuleProofs> all = modules.all().stream().map(AutomaticProofs::module).toList();
-            ProofEntry first = entries.get(0);
-            ProofEntry base = first.uses().get(1).proof().orElseThrow();
-            ProofEntry.Use ofFirst = entries.get(1).uses().get(0);
-            BiFunction<ProofEntry, ProofEntry.Use, String> forged = (entry, use) -> new RecordCheck(all, Set.of("A"))
-                    .faults(List.of(new ProofEntry(entry.module(), entry.position(), entry.result(), List.of(use),
-                            false, false, false))).toString();
+        Map.Entry<ModuleProofs, List<ProofEntry>> run = checked(root);
+        ModuleProofs module = run.getKey();
+        List<ProofEntry> entries = run.getValue();
+        ProofEntry first = entries.get(0);
+        ProofEntry third = entries.get(2);
 
-            assertThat(new RecordCheck(all, Set.of()).faults(entries).toString()).contains("does not list");
-            assertThat(new RecordCheck(all, Set.of("A"))
-                    .covering(read.syntax().module(), entries.subList(0, 2), List.of())
-                    .faults(entries).toString()).contains("has no verdict");
-            assertThat(forged.apply(first, entries.get(2).uses().get(0))).contains("comes later");
-            assertThat(forged.apply(entries.get(1), new ProofEntry.Use(ofFirst.source(), Optional.of(base), Set.of())))
-                    .contains("is not proved");
-            assertThat(forged.apply(base, ofFirst)).contains("without the assumptions");
-            assertThat(forged.apply(base, first.uses().get(0))).contains("is not an assumption of Base");
+        assertThat(third.certificate().orElseThrow().axioms()).extracting(Fact.Source::name).containsExactly("A");
+        assertThat(module.parsed().withoutVerdict(Map.of(first.position(), "First", third.position(), "Other"), List.of()))
+                .hasSize(2);
+        assertThat(refusal(module, entries.get(1), first)).isEmpty();
+        assertThat(refusal(module, entries.get(1), third)).contains("First of M, which is not proved");
+        assertThat(new ProofEntry("M", first.position(), first.result(), List.of(), false, false, third.certificate()))
+                .satisfies(forged -> assertThat(forged.holds()).isFalse())
+                .satisfies(forged -> assertThat(forged.result().upTo()).isNotEmpty());
+        assertThat(refusal(module, first, checked(write(base + " ASSUME N = 2")).getValue().get(0)))
+                .contains("Two different modules are called Base");
+    }
+
+    @Test
+    void aTheoremTransfersOnlyWithItsFormulaAndAssumptions() throws IOException {
+        String base = "Base CONSTANT N Max == 3 LEMMA B == N = Max OMITTED ASSUME N = 3";
+        ParsedModule user = parsed(write(base + " ## M EXTENDS Base"));
+        Fact cited = user.end().facts().get(0);
+        for (String text : List.of(base, base.replace("== 3", "== 9"), base.replace("N = 3", "N = 9"), base + " ASSUME FALSE")) {
+            ParsedModule proving = parsed(write(text));
+            assertThat(Restatement.transfers(cited, user.spec(), user.end(), proving.spec(), proving.end())).as(text)
+                    .isEqualTo(text.equals(base));
         }
+    }
+
+    private static ParsedModule parsed(Path module) {
+        ProofReader.Read read = ProofReader.read(module, List.of());
+        return new ParsedModule(read.resolved(), read.syntax());
     }
 }

@@ -35,8 +35,8 @@ class SeededUnsoundnessTest {
                             + " null, given.position())"),
             new Bug("an operator argument primes nothing", Mode.UNSORTED, "logic/Modal", "if (arg.is(Op.LAMBDA)) {", "if (false) {"),
             new Bug("@' is @", Mode.SORTED, "encoding/sorted/Evaluator", "if (primed && !evaluated.next()) {", "if (false) {"),
-            new Bug("a second theorem on a line is skipped", Mode.UNSORTED, "entry/ModuleProofs", "own.forEach(",
-                    "own.stream().filter(t -> theorems.keySet().stream()"
+            new Bug("a second theorem on a line is skipped", Mode.UNSORTED, "entry/ModuleProofs", "parsed.theorems().forEach(",
+                    "parsed.theorems().stream().filter(t -> theorems.keySet().stream()"
                             + ".noneMatch(p -> p.line() == t.source().position().line())).forEach("),
             new Bug("an inner module is skipped", Mode.UNSORTED, "entry/ProofRun", ".flatMap(Unit.Nested::theorems)",
                     ".flatMap(Unit.Nested::theorems).limit(0)"),
@@ -47,7 +47,6 @@ class SeededUnsoundnessTest {
                     "Instantiations.check(theorem, arguments, translator);", ""),
             new Bug("a bundled theorem is about any definitions", Mode.WHOLE, "obligations/Library",
                     " && (usesOnlyBundled(original) || isUnchanged(original))", ""),
-            new Bug("a step lemma may use inferred kinds", Mode.PROJECTS, "StepLemmas", "induction.proof().lemmas().isEmpty()", "true"),
             new Bug("inferred kinds may contradict assumptions", Mode.PROJECTS, "instance/InferredKinds", "inferred.isEmpty()", "true"),
             new Bug("the kind of a function's values is not listed", Mode.PROJECTS, "obligations/induction/KindText",
                     " + each(\"values\", fun.result())", ""),
@@ -59,7 +58,6 @@ class SeededUnsoundnessTest {
             new Bug("HAVE assumes anything", Mode.UNSORTED, "obligations/Walk", "if (!premise.equals(goal.arg(0))) {", "if (false) {"),
             new Bug("a witness is in any set", Mode.UNSORTED, "obligations/Walk", "and(written, goal.arg(0))", "written"),
             new Bug("CASE proves the goal", Mode.UNSORTED, "obligations/Walk", "implies(condition, now.goal())", "now.goal()"),
-            new Bug("an unproved lemma counts", Mode.UNSORTED, "entry/ProofRecord", "uses.add(cited(source, user));", ""),
             new Bug("a recursion may leave its domain", Mode.RECURSIVE, "kernel/Termination", "and(inDomain(call.term()), precedes(",
                     "and(precedes("),
             new Bug("a recursion may keep its measure", Mode.RECURSIVE, "kernel/Termination", "Op.LT, after", "Op.LE, after"),

@@ -5,7 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.checker.ModelScope;
 import dev.synod.explore.claims.Claims;
 import dev.synod.explore.claims.Claims.Claim;
-import dev.synod.explore.claims.Theorems;
+import dev.synod.spec.editing.TheoremIndex;
+import dev.synod.spec.config.SourceText;
 import dev.synod.report.claims.Evidence.Source;
 import dev.synod.report.claims.Evidence.Status;
 import dev.synod.runtime.Algorithms;
@@ -96,8 +97,9 @@ public final class EvidenceFinder {
                 return Evidence.unsupported("\"" + theorem + "\" does not have the form \"X_proof: THEOREM\"");
             }
             Path module = folder.resolve(reference.group(1) + ".tla").normalize();
-            Optional<String> statement = Theorems.statement(module, reference.group(3));
-            if (statement.isEmpty() || Theorems.omitsAProof(module)) {
+            TheoremIndex stated = new TheoremIndex(module, Files.isRegularFile(module) ? SourceText.read(module) : "");
+            Optional<String> statement = stated.statement(reference.group(3));
+            if (statement.isEmpty() || stated.omitsAProof()) {
                 return Evidence.unsupported("there is no theorem " + theorem + ", or its module omits a proof");
             }
             sources.add(new Source(reference.group(2) + "_proof", module, statement.get()));

@@ -1,6 +1,7 @@
 package dev.synod.prove.encoding.sorted;
 
 import dev.synod.prove.obligations.TemporalTheorems;
+import dev.synod.prove.obligations.Translator;
 import dev.synod.spec.Formula;
 import dev.synod.spec.ModulePrinter;
 import dev.synod.spec.Operator;
@@ -44,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class FlatModule {
     private final ResolvedSpec spec;
     private final Specification syntax;
+    private final Translator translator;
     private final Map<String, String> replaced;
     private final Map<String, Symbol> symbols;
     private final Map<Symbol, Operator> operators = new HashMap<>();
@@ -57,6 +59,12 @@ public final class FlatModule {
 
     /** Flattens one that was resolved with some replacements. */
     public FlatModule(ResolvedSpec spec, Specification syntax, Map<String, String> replaced) {
+        this(spec, syntax, replaced, new Translator(spec));
+    }
+
+    /** Flattens some statements of a module, whose formulas for the kernel must be comparable with those of the whole module. */
+    public FlatModule(ResolvedSpec spec, Specification syntax, Map<String, String> replaced, Translator translator) {
+        this.translator = translator;
         this.replaced = Map.copyOf(replaced);
         this.spec = spec;
         this.syntax = syntax;
@@ -102,6 +110,11 @@ public final class FlatModule {
             throw new UnusableInputException(place, String.valueOf(e.getMessage()), "a module that the prover can read",
                     e.isSyntax() ? "correct the module" : "correct the replacement");
         }
+    }
+
+    /** Returns what translates the module for the kernel. */
+    public Translator translator() {
+        return translator;
     }
 
     /** Returns the root module's name. */

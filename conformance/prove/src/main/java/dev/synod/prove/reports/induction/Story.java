@@ -63,9 +63,7 @@ public final class Story {
                 .distinct().forEach(name -> lines.add("(In " + name
                 + " an element has a count of zero or less, so it is not a bag. Add IsABag "
                         + "of the module Bags to the invariant)"));
-        if (!step.reached().isEmpty()) {
-            lines.add(step.reached());
-        }
+        step.reached().lines().forEach(lines::add);
         return lines;
     }
 
