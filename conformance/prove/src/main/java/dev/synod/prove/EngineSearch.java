@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -54,12 +55,19 @@ final class EngineSearch {
         return reached;
     }
 
-    /** Returns the refutation of an obligation that is not proved, if one has been found; else the obligation. */
-    Judgement refuting(Judgement open) {
-        if (open.isProved() || open.isRefuted()) {
-            return open;
+    /** Returns the refutation of one of some obligations, if that is open and one has been found; else itself. */
+    Judgement refuting(Judgement obligation, List<Judgement> all) {
+        for (Candidate found : refuted.values()) {
+            Judgement wrong = Refuting.judged(found);
+            List<Judgement> open = all.stream().filter(one -> !one.isProved() && one.goal().equals(wrong.goal())
+                    && one.property() == wrong.property()).toList();
+            // The engine may know the action by another name. The first open case then stands for it.
+            Optional<Judgement> meant = open.stream().filter(one -> one.step().equals(wrong.step())).findFirst()
+                    .or(() -> open.stream().findFirst());
+            if (meant.filter(obligation::equals).isPresent()) {
+                return wrong;
+            }
         }
-        return refuted.values().stream().map(Refuting::judged).filter(wrong -> wrong.step().equals(open.step())
-                && wrong.goal().equals(open.goal()) && wrong.property() == open.property()).findFirst().orElse(open);
+        return obligation;
     }
 }

@@ -183,12 +183,13 @@ final class InductionRun {
 
     /** Gives each obligation that {@link #mayChange} its final verdict, and reports it. */
     private InductionResult settled(InductionResult result, Confirmation kernel, EngineSearch engine) {
-        if (options.whole() && !result.isProved() && !result.isRefuted() && !kernel.completes(result)) {
+        boolean open = options.whole() && !result.isProved() && !result.isRefuted() && !kernel.completes(result);
+        if (open) {
             engine.search(settings.limit());
         }
         List<Judgement> obligations = new ArrayList<>();
         for (Judgement obligation : result.obligations()) {
-            Judgement judged = engine.refuting(obligation);
+            Judgement judged = open ? engine.refuting(obligation, result.obligations()) : obligation;
             obligations.add(judged);
             boolean goesToKernel = options.whole() && judged.isUndecided();
             if (!goesToKernel && (mayChange(obligation) || !judged.equals(obligation))) {

@@ -15,6 +15,7 @@ import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.InvarianceClaim;
 import dev.synod.prove.obligations.Restatement;
 import dev.synod.prove.reports.ProofSession;
+import dev.synod.spec.finding.Finding;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.sany.ProofReader;
 import java.io.IOException;
@@ -175,6 +176,15 @@ class OneRecordTest {
         assertThat(prove(first + "VARIABLE x" + rest.formatted("")).failures().toString())
                 .contains("the variable x is declared in B and in C");
         assertThat(prove(first + "EXTENDS B" + rest.formatted("~")).failures()).isEmpty();
+    }
+
+    @Test
+    void theEditorRefusesATheoremWithoutAValueAndNamesTheHints() throws IOException, InterruptedException {
+        Path root = write("M COUNTER LEMMA Stays == Invariant => Invariant' BY Invariant | THEOREM Spec => []Invariant"
+                + " | THEOREM False == (/\\ Invariant) => Invariant'");
+        List<Finding> findings = new IncrementalProof(folder.resolve("cache"), LIMIT)
+                .check(root, ProofReader.read(root, List.of()), 1, steps -> { });
+        assertThat(findings.toString()).contains("the module is not proved", "prove nothing: Stays");
     }
 
     @Test
