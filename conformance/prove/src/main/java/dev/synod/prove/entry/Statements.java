@@ -5,7 +5,7 @@ import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.obligations.GivenLemmas;
 import dev.synod.prove.obligations.induction.ProofModule;
-import dev.synod.spec.editing.TheoremIndex;
+import dev.synod.spec.index.TheoremIndex;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Level;

@@ -1,6 +1,6 @@
-package dev.synod.spec.editing;
+package dev.synod.spec.index;
 
-import dev.synod.tlc.TlaSource;
+import dev.synod.spec.source.CodeText;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ public final class TheoremIndex {
 
     public TheoremIndex(Path file, String text) {
         index = new ModuleIndex(file, text);
-        tokens = index.tokens;
+        tokens = index.tokens();
     }
 
     /** Returns whether the file omits a proof or has an axiom. */
@@ -49,6 +49,6 @@ public final class TheoremIndex {
         int first = keyword + (isNamed(keyword) ? 3 : 1);
         int end = index.next(first, i -> tokens.isLabel(i) || tokens.is(i, "PROOF", "BY", "OBVIOUS", "OMITTED"));
         String written = end > first ? index.text().substring(tokens.start(first), tokens.end(end - 1)) : "";
-        return String.join(" ", TlaSource.withoutComments(written).strip().split("\\s+"));
+        return String.join(" ", CodeText.withoutComments(written).strip().split("\\s+"));
     }
 }

@@ -1,4 +1,4 @@
-package dev.synod.spec.editing;
+package dev.synod.spec.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
