@@ -73,7 +73,7 @@ public final class ModuleIndex {
     }
 
     /** Most callers want only the imports, so the rest is read when it is first asked for. */
-    private synchronized void readUnits() {
+    synchronized void readUnits() {
         if (hasReadUnits) {
             return;
         }

@@ -19,6 +19,7 @@ public final class TheoremIndex {
     public TheoremIndex(Path file, String text) {
         index = new ModuleIndex(file, text);
         tokens = index.tokens();
+        index.readUnits();
     }
 
     /** Returns whether the file omits a proof or has an axiom. */
