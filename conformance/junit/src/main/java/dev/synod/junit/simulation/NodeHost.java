@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 abstract class NodeHost<M> implements Host<M> {
     private static final Instant EPOCH = Instant.parse("2000-01-01T00:00:00Z");
 
-    /** Ends the handler of a node that crashes. It is an error, so that the usual handlers of exceptions let it pass. */
+    /** Ends the handler of a node that crashes. It is an error, so that the usual catch clauses let it pass. */
     static final class Crash extends Error {
         private static final long serialVersionUID = 1;
 

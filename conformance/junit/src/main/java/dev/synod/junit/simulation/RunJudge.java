@@ -104,7 +104,7 @@ final class RunJudge {
         restartAction(result).ifPresent(action -> run.history().unloggedRestart(action, upToFailure.end())
                 .ifPresent(restart -> notes.append("\n  note      ").append(restart).append(", but no node logs ")
                         .append(action).append(". If your nodes never come back after a crash,")
-                        .append("\n            call withoutRestarts() on the test; otherwise log that step in start()")));
+                        .append("\n            call withoutRestarts() on the test; otherwise log it in start()")));
         return notes.toString();
     }
 

@@ -37,7 +37,8 @@ final class Shrinker {
             for (int to = faults(smallest); to > 0 && hasBudget(); to = Math.min(to - block, faults(smallest))) {
                 List<Event> rest = new ArrayList<>(smallest.schedule().events());
                 rest.subList(Math.max(0, to - block), to).clear();
-                Finding found = attempt(new Schedule(finding.schedule().seed(), finding.schedule().end(), rest), finding);
+                Schedule shorter = new Schedule(finding.schedule().seed(), finding.schedule().end(), rest);
+                Finding found = attempt(shorter, finding);
                 if (found != null && found.reason().equals(finding.reason())) {
                     smallest = found;
                 }

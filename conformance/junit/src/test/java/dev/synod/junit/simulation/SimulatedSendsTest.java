@@ -117,7 +117,8 @@ class SimulatedSendsTest {
     void theKeptTraceHasTheFatesOfMessagesAndTheFaults() throws IOException {
         try (var test = gossip(Habit.LOGS_FIRST).faults(FaultPlan.NONE)) {
             String message = catchThrowable(() -> test.check("seed=1 end=50 request(a)@10 lose(a,b)@10 "
-                    + "duplicate(a,c)@10+7 crash(c)@15+99 cut(b,a)@20+5 request(b)@21 healthy(a,b)@50+900")).getMessage();
+                    + "duplicate(a,c)@10+7 crash(c)@15+99 cut(b,a)@20+5 request(b)@21 healthy(a,b)@50+900"))
+                    .getMessage();
             Path kept = Path.of(message.replaceFirst("(?s).*\n  trace +([^\n]*).*", "$1"));
             JsonNode run = new ObjectMapper().readTree(Files.readAllLines(kept).get(0)).at("/source/simulation");
 

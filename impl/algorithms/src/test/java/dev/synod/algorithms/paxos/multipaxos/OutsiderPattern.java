@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A healthy majority, and a lasting fault of each node outside it. Times are ticks, of which the store has 200 a second.
+ * A healthy majority, and a lasting fault of each node outside it. Times are ticks: 200 a second in the store.
  *
  * @param outsiders the faults, by node
  */
