@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.files.OutputFile;
+import dev.synod.tlc.check.ModelExport;
+import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelExtras;
 import dev.synod.tlc.manifest.ModelFinder;
 import java.io.IOException;
@@ -120,6 +122,47 @@ class CheckFilesTest {
             assertThat(ModelExtras.of(model).pinned()).isEqualTo(Map.of("invariants", List.of("Free")));
         });
         assertThat(out.resolve("specs/manifest.json")).content().containsOnlyOnce("a book");
+    }
+
+    @Test
+    void anExportKeepsConfigurationsOfOneNameApart() throws IOException {
+        model(LOCK, "Mutex");
+        OutputFile.writeString(folder.resolve("specs/strict/Lock.cfg"), CONFIG + "Free");
+        Path out = folder.resolve("out");
+
+        CommandRun.of(List.of("check", folder.resolve("specs"), "--export", out)).ending(0);
+
+        assertThat(ModelFinder.models(out)).extracting(model -> model.config().text())
+                .containsExactlyInAnyOrder(CONFIG + "Mutex", CONFIG + "Free");
+    }
+
+    @Test
+    void anExportRefusesDifferentModulesOfOneName() throws IOException {
+        model(LOCK, "Mutex");
+        OutputFile.writeString(folder.resolve("specs/next/Lock.tla"), LOCK.replace("holders = {} /", "TRUE /"));
+        OutputFile.writeString(folder.resolve("specs/next/Next.cfg"), CONFIG + "Mutex");
+        String entry = """
+                {"path": "%s", "features": [], "models": [{"path": "%s", "runtime": "00:00:01",
+                  "mode": "exhaustive search", "result": "success"}]}""";
+        Path manifest = OutputFile.writeString(folder.resolve("specs/manifest.json"), """
+                {"sources": [], "authors": [], "tags": [], "modules": [%s, %s]}""".formatted(
+                entry.formatted("Lock.tla", "Lock.cfg"), entry.formatted("next/Lock.tla", "next/Next.cfg")));
+
+        assertThat(CommandRun.of(List.of("check", manifest, "--export", folder.resolve("out"))).ending(2))
+                .contains("two different modules of one name");
+        assertThat(folder.resolve("out")).doesNotExist();
+    }
+
+    @Test
+    void anExportReturnsTheFilesInTheOrderOfTheModels() throws IOException {
+        List<Model> models = new ArrayList<>();
+        for (String config : List.of("a/First.cfg", "b/Second.cfg", "a/Third.cfg")) {
+            Path file = OutputFile.writeString(folder.resolve(config), CONFIG + "Mutex");
+            models.add(ModelFinder.model(OutputFile.writeString(file.resolveSibling("Lock.tla"), LOCK), file));
+        }
+
+        assertThat(ModelExport.write(models, List.of(), folder.resolve("out"))).map(file -> "" + file.getFileName())
+                .containsExactly("First.cfg", "Second.cfg", "Third.cfg");
     }
 
     @Test
