@@ -248,8 +248,8 @@ final class CheckCommand implements Callable<Integer> {
                 .forEach(warning -> spec.commandLine().getErr().println("warning: " + warning)));
         List<Model> all = new ArrayList<>(config == null ? ModelFinder.modelsAndStrays(from)
                 : List.of(ModelFinder.model(from.get(0), config)));
-        if (models.isEmpty()) {
-            printInventory(from, all);
+        if (config == null && models.isEmpty()) {
+            Inventory.lines(from, all).forEach(spec.commandLine().getErr()::println);
         }
         Checker.Later explorers = () -> config == null ? statedByMachines(all, WorkFiles.defaultFolder(from.get(0))) : List.of();
         // The explorer's models take seconds to make, so the others start first unless all must be known.
@@ -284,16 +284,6 @@ final class CheckCommand implements Callable<Integer> {
             }
             return report(writeBehaviours == null ? report : BehaviourFiles.write(report, settings, writeBehaviours)).status();
         });
-    }
-
-    /** Names the modules that were guessed, and what the directories among the paths have besides these models. */
-    private void printInventory(List<Path> from, List<Model> all) {
-        PrintWriter err = spec.commandLine().getErr();
-        if (config == null && from.stream().noneMatch(path -> path.toString().endsWith(".tla"))) {
-            Inventory.guessedPairs(all).forEach(pair -> err.println("note: " + pair));
-        }
-        from.stream().filter(Files::isDirectory).flatMap(path -> new Inventory(path, skipped -> false, all).warnings().stream())
-                .distinct().forEach(warning -> err.println("warning: " + warning));
     }
 
     private TlcOptions options() {

@@ -19,6 +19,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever the layout of a tree, a seeded violation fails the check or its file is named in a warning. */
@@ -159,6 +161,69 @@ class GeneratedTreesTest {
                   "Draft.tla": "a draft"}},"""));
 
         assertThat(Inventory.ofCheck(folder, skipped).orElseThrow().warnings()).isEmpty();
+    }
+
+    private List<String> warnings() {
+        List<Model> models = ModelFinder.modelsBelow(folder, file -> false, folder.resolve("target"));
+        return Inventory.lines(List.of(folder), models);
+    }
+
+    @Test
+    void generatedFilesMustHaveEachFormulaAndValueInItsOwnPlace() throws IOException {
+        write(folder, "Door", Layout.GENERATED, false);
+        String constants = "<listAttribute key='modelParameterConstants'><listEntry value='M;;2;0;0'/>"
+                + "<listEntry value='N;;3;0;0'/></listAttribute></launchConfiguration>";
+        OutputFile.writeString(folder.resolve("Door.toolbox/Door___Model_1.launch"),
+                launch("Door").replace("</launchConfiguration>", constants));
+        OutputFile.writeString(folder.resolve("Door.toolbox/Model_1/MC.tla"),
+                "---- MODULE MC ----\nEXTENDS Door\ntwo == 2\nthree == 3\nformula == Fits\n====\n");
+        Path config = folder.resolve("Door.toolbox/Model_1/MC.cfg");
+        String current = "CONSTANT M <- two N <- three SPECIFICATION Spec INVARIANT formula";
+
+        OutputFile.writeString(config, current);
+        assertThat(warnings()).isEmpty();
+        OutputFile.writeString(config, current.replace("M <- two N <- three", "M <- three N <- two"));
+        assertThat(warnings()).singleElement().asString().contains("they lack M = 2");
+        OutputFile.writeString(config, current.replace("INVARIANT", "CONSTRAINT"));
+        assertThat(warnings()).singleElement().asString().contains("they lack Fits");
+        OutputFile.writeString(config, current + " CONSTRAINT formula");
+        assertThat(warnings()).singleElement().asString().contains("they have another CONSTRAINT");
+    }
+
+    @Test
+    void modelsInTheWrongPlaceAreNamed() throws IOException {
+        write(folder, "Door", Layout.SAME_NAME, false);
+        String typed = launch("Door").replace("<launchConfiguration>",
+                "<launchConfiguration type='org.lamport.tla.toolbox.tool.tlc.modelCheck'>");
+        OutputFile.writeString(folder.resolve("models/Door___Large.launch"), typed);
+        OutputFile.writeString(folder.resolve("robot.launch"), "<launch/>");
+        OutputFile.writeString(folder.resolve("siblings.json"), "{\"siblings\": []}");
+        OutputFile.writeString(folder.resolve("family/siblings.json"), "[]");
+
+        assertThat(warnings()).satisfiesExactly(
+                line -> assertThat(line).contains("Door___Large.launch: this Toolbox model is not checked"),
+                line -> assertThat(line).contains("siblings.json: these siblings are not checked"));
+    }
+
+    @Test
+    void aConfigurationMayStandBeforeItsModule() throws IOException {
+        OutputFile.writeString(folder.resolve("Door.tla"),
+                "---- CONFIG Door ----\nSPECIFICATION Spec\nINVARIANT Fits\n====\n" + module("Door", 5));
+
+        assertThat(CommandRun.of(List.of("check", folder, "--engine", "synod")).ending(1)).contains("Fits is false");
+        OutputFile.writeString(folder.resolve("Door.cfg"), "SPECIFICATION Spec");
+        assertThat(warnings()).singleElement().asString().contains("Door.tla: CONFIG Door");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aLinkIntoAHiddenDirectoryIsFollowedOnce() throws IOException {
+        write(folder.resolve(".shared/door"), "Door", Layout.SAME_NAME, true);
+        write(folder.resolve("gate"), "Gate", Layout.SAME_NAME, false);
+        Files.createSymbolicLink(folder.resolve("door"), Path.of(".shared/door"));
+        Files.createSymbolicLink(folder.resolve("again"), Path.of("gate"));
+
+        assertThat(ModelFinder.models(folder)).extracting(Model::shortName).containsExactly("Door", "Gate");
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.synod.tlc.check.TlcOptions;
 import dev.synod.tlc.check.Vacuity;
 import dev.synod.tlc.check.WorkFiles;
 import dev.synod.tlc.download.ToolsSetting;
+import dev.synod.tlc.inventory.Inventory;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.report.ModelStory;
@@ -87,6 +88,9 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
         }
         List<Model> models = check.config().isEmpty() ? ModelFinder.modelsAndStrays(paths)
                 : List.of(ModelFinder.model(paths.get(0), SpecPaths.find(check.config())));
+        if (check.config().isEmpty() && check.models().length == 0) {
+            Inventory.lines(paths, models).forEach(System.out::println);
+        }
         boolean strict = check.strict()
                 || context.getConfigurationParameter("synod.strict", value -> !value.equalsIgnoreCase("false")).orElse(false);
         boolean analyzed = context.getConfigurationParameter("synod.vacuity", value -> !value.equalsIgnoreCase("false")).orElse(true);

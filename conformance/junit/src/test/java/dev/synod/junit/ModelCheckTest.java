@@ -2,8 +2,14 @@ package dev.synod.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.ModelReport;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -152,6 +158,33 @@ class ModelCheckTest {
         EngineExecutionResults skipped = Kit.run("junit-jupiter", SkippedClass.class);
         skipped.testEvents().assertStatistics(s -> s.started(0));
         skipped.containerEvents().assertStatistics(s -> s.aborted(1));
+    }
+
+    static final class WithADraft {
+        @ModelCheck(value = "target/with-a-draft", engine = "synod")
+        void everyModelComesOutAsExpected() {
+        }
+    }
+
+    @Test
+    void whatIsNotCheckedIsNamed() throws IOException {
+        Path specs = Path.of("target/with-a-draft");
+        for (String name : List.of("Light", "Draft")) {
+            OutputFile.writeString(specs.resolve(name + ".tla"),
+                    "---- MODULE " + name + " ----\nVARIABLE on\nInit == on = FALSE\nNext == on' = ~on\n====\n");
+        }
+        OutputFile.writeString(specs.resolve("LightSmall.cfg"), "INIT Init NEXT Next");
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream usual = System.out;
+        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            Kit.run("junit-jupiter", WithADraft.class).testEvents().assertStatistics(s -> s.started(1).succeeded(1));
+        } finally {
+            System.setOut(usual);
+        }
+
+        assertThat(printed.toString(StandardCharsets.UTF_8))
+                .contains("Draft.tla: no model uses this specification", "Light.tla is taken as the module of LightSmall.cfg");
     }
 
     static final class Nowhere {

@@ -9,6 +9,7 @@ import dev.synod.tlc.manifest.Manifest;
 import dev.synod.tlc.manifest.ManifestReader;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
+import dev.synod.tlc.manifest.SiblingsReader;
 import dev.synod.tlc.sources.EmbeddedConfiguration;
 import dev.synod.tlc.sources.LaunchFile;
 import dev.synod.tlc.sources.SourceTree;
@@ -60,7 +61,9 @@ public final class Inventory {
         tree = SourceTree.below(directory.toAbsolutePath().normalize(),
                 file -> skipped.test(file) && noteExcluded(file));
         tree.launches().stream().filter(launch -> !sources.contains(launch)).forEach(this::addLaunch);
+        tree.strayLaunches().stream().filter(launch -> !sources.contains(launch)).forEach(this::addStrayLaunch);
         tree.modules().forEach(this::addEmbedded);
+        tree.files(SiblingsReader.FILE_NAME).forEach(this::addSiblings);
         List<Path> roots = roots().toList();
         List<Path> candidates = tree.modules().stream()
                 .filter(module -> !roots.contains(module) && !isEarlierVersion(module) && !isListed(module)).toList();
@@ -108,6 +111,16 @@ public final class Inventory {
                 .filter(warning -> !reportedElsewhere.test(warning.getKey())).map(Map.Entry::getValue).toList();
     }
 
+    /** Returns what a check of some paths prints first: the modules that it has guessed, and what it leaves out. */
+    public static List<String> lines(List<Path> paths, List<Model> models) {
+        boolean namesModule = paths.stream().anyMatch(path -> path.toString().endsWith(".tla"));
+        List<String> guessed = namesModule ? List.of() : guessedPairs(models);
+        Stream<Finding> warnings = paths.stream().filter(Files::isDirectory)
+                .flatMap(path -> new Inventory(path, skipped -> false, models).warnings().stream()).distinct();
+        return Stream.concat(guessed.stream().map(pair -> "note: " + pair), warnings.map(each -> "warning: " + each))
+                .toList();
+    }
+
     /** Returns the command's models. */
     public List<Model> models() {
         return models;
@@ -143,12 +156,29 @@ public final class Inventory {
             return;
         }
         try {
-            GeneratedModel.missingFormula(launch).ifPresent(formula -> unchecked.put(launch, warning(launch,
-                    "only the files that the Toolbox generated from this model are checked, and they lack "
-                            + formula.strip().replaceAll("\\s+", " "),
+            new GeneratedModel(launch).difference().ifPresent(difference -> unchecked.put(launch, warning(launch,
+                    "only the files that the Toolbox generated from this model are checked, and they " + difference,
                     "Run the model in the Toolbox again, or delete " + Words.path(generated.resolveSibling("")))));
         } catch (UnusableInputException e) {
             unchecked.put(launch, warning(launch, "this Toolbox model is not checked: it has " + e.found(), remedy));
+        }
+    }
+
+    private void addStrayLaunch(Path launch) {
+        unchecked.put(launch, warning(launch,
+                "this Toolbox model is not checked, because it is neither in a directory SPEC.toolbox nor beside the"
+                        + " module that it is named after",
+                "Move it there, name this file to check it, or " + EXCLUDE));
+    }
+
+    /** A file of that name in a directory without modules is taken to be another program's. */
+    private void addSiblings(Path file) {
+        boolean besideModule = tree.modules().stream()
+                .anyMatch(module -> Objects.equals(module.getParent(), file.getParent()));
+        if (file.endsWith(SiblingsReader.FILE_NAME) && besideModule
+                && !Files.exists(file.resolveSibling(ManifestReader.FILE_NAME))) {
+            unchecked.put(file, warning(file, "these siblings are not checked, because no manifest is beside them",
+                    "Write one with synod adopt, or move this file beside the manifest of their models"));
         }
     }
 
@@ -163,7 +193,7 @@ public final class Inventory {
         }
         if (!names.isEmpty()) {
             unchecked.put(module, warning(module, "CONFIG " + String.join(" and CONFIG ", names)
-                    + ", after the end of this module, is not checked", "Move it into a .cfg file, or " + EXCLUDE));
+                    + ", in the file of this module, is not checked", "Move it into a .cfg file, or " + EXCLUDE));
         }
     }
 

@@ -110,7 +110,8 @@ public final class SarifReport {
 
     private static Path rootOf(CheckedModels report) {
         Path here = Path.of("").toAbsolutePath();
-        Path start = report.models().isEmpty() ? here : report.models().get(0).model().module().toAbsolutePath();
+        // The module of a Toolbox model is generated outside the repository.
+        Path start = report.models().isEmpty() ? here : report.models().get(0).model().config().source().toAbsolutePath();
         for (Path at = start; at != null; at = at.getParent()) {
             if (Files.exists(at.resolve(".git"))) {
                 return at;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/** A configuration that follows a module in its file, under a line {@code ---- CONFIG Name ----}. */
+/** A configuration before or after a module in its file, under a line {@code ---- CONFIG Name ----}. */
 @NullMarked
 public final class EmbeddedConfiguration {
     private static final Pattern SECTION = Pattern.compile("(?s)-{4,}+\\s*CONFIG\\s+(\\w+)\\s*-{4,}(.*?)(?:={4,}|\\z)");
@@ -21,23 +21,25 @@ public final class EmbeddedConfiguration {
      */
     public static Optional<String> of(Path module) {
         String name = module.getFileName().toString().replaceFirst("\\.tla$", "");
-        String text = afterModule(module);
+        String text = outsideModule(module);
         return SECTION.matcher(text).results().filter(section -> section.group(1).equals(name)).findFirst()
                 .map(section -> text.substring(0, section.start(2)).replaceAll("[^\\n]+", "") + section.group(2));
     }
 
     /** Returns the names of all configurations in a file. */
     public static List<String> names(Path module) {
-        return SECTION.matcher(afterModule(module)).results().map(section -> section.group(1)).toList();
+        return SECTION.matcher(outsideModule(module)).results().map(section -> section.group(1)).toList();
     }
 
     /** Within the module, such a line can only be a comment. */
-    private static String afterModule(Path module) {
+    private static String outsideModule(Path module) {
         String text = SourceTree.textOrNothing(module).replace("\r\n", "\n").replace('\r', '\n');
         if (!text.contains("CONFIG")) {
             return "";
         }
         String code = ModuleText.firstCode(text);
-        return text.substring(0, code.length()).replaceAll("[^\\n]+", "") + text.substring(code.length());
+        int start = code.length() - code.stripLeading().length();
+        return text.substring(0, start) + text.substring(start, code.length()).replaceAll("[^\\n]+", "")
+                + text.substring(code.length());
     }
 }

@@ -27,6 +27,7 @@ public final class LaunchFile {
     public static final String EXTENSION = ".launch";
     /** Name, parameters, value, whether that consists of model values, and whether they are symmetric. Old files lack the last two. */
     public static final Pattern ASSIGNMENT = Pattern.compile("([^;]+);([^;]*);(.*?)(?:;([01])(?:;([01]))?)?", Pattern.DOTALL);
+    private static final String TYPE = "org.lamport.tla.toolbox.tool.tlc.modelCheck";
 
     private final Path file;
     private final Map<String, List<String>> settings = new HashMap<>();
@@ -49,7 +50,16 @@ public final class LaunchFile {
         String name = String.valueOf(file.getFileName());
         boolean besideModule = name.contains("___") && Files.isRegularFile(file.resolveSibling(name.replaceFirst("___.*", ".tla")));
         return (besideModule || String.valueOf(file.toAbsolutePath().normalize().getParent()).endsWith(".toolbox"))
-                && !file.toString().matches(".*_SnapShot_\\d+\\.launch");
+                && !isSnapshot(file);
+    }
+
+    /** Returns whether a file is a model of the Toolbox only by its content, and not by its name and place. */
+    static boolean isStray(Path file) {
+        return !isCurrent(file) && !isSnapshot(file) && SourceTree.textOrNothing(file).contains(TYPE);
+    }
+
+    private static boolean isSnapshot(Path file) {
+        return file.toString().matches(".*_SnapShot_\\d+\\.launch");
     }
 
     /** Returns the directory of the specification to which a file belongs: its own, or the one around the Toolbox's. */

@@ -26,7 +26,8 @@ public final class SourceTree {
     private static final Set<String> NOT_SOURCES = Set.of("target", "node_modules");
 
     private static final String MODULE = ".tla";
-    private static final List<String> ENDINGS = List.of(MODULE, ".cfg", LaunchFile.EXTENSION, "manifest.json");
+    private static final List<String> ENDINGS =
+            List.of(MODULE, ".cfg", LaunchFile.EXTENSION, "manifest.json", "siblings.json");
 
     private final List<Path> files;
 
@@ -47,6 +48,11 @@ public final class SourceTree {
     /** Returns the absolute paths of the Toolbox's models, without its snapshots. */
     public List<Path> launches() {
         return absolute(LaunchFile.EXTENSION).filter(LaunchFile::isCurrent).toList();
+    }
+
+    /** Returns the absolute paths of the Toolbox's models that were moved, or whose module was renamed. */
+    public List<Path> strayLaunches() {
+        return absolute(LaunchFile.EXTENSION).filter(LaunchFile::isStray).toList();
     }
 
     /** Returns the absolute paths of the modules, without the Toolbox's copies. */
@@ -90,16 +96,17 @@ public final class SourceTree {
                 @Override
                 public FileVisitResult preVisitDirectory(Path visited, BasicFileAttributes attributes)
                         throws IOException {
-                    String name = visited.getFileName() == null ? "" : visited.getFileName().toString();
-                    boolean skip = !visited.equals(folder) && (NOT_SOURCES.contains(name) || isGenerated(visited)
-                            || name.startsWith(".") || skipped.test(visited)
+                    boolean skip = !visited.equals(folder) && (isNoSource(visited) || skipped.test(visited)
                             || Files.isSymbolicLink(visited) && isSeenElsewhere(visited.toRealPath()));
                     return skip ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
                 }
 
-                /** A link is followed once, and only out of the searched directory, to none around it. */
+                /** A link is followed once, and only to a directory that the search would miss, never upwards. */
                 private boolean isSeenElsewhere(Path target) {
-                    return target.startsWith(real) || real.startsWith(target) || !linked.add(target);
+                    boolean isSearched = target.startsWith(real)
+                            && Stream.iterate(target, each -> !each.equals(real), Path::getParent)
+                                    .noneMatch(SourceTree::isNoSource);
+                    return isSearched || real.startsWith(target) || !linked.add(target);
                 }
 
                 @Override
@@ -121,6 +128,11 @@ public final class SourceTree {
         }
         found.sort(null);
         return found;
+    }
+
+    private static boolean isNoSource(Path folder) {
+        String name = folder.getFileName() == null ? "" : folder.getFileName().toString();
+        return NOT_SOURCES.contains(name) || name.startsWith(".") || isGenerated(folder);
     }
 
     /** Returns whether a check wrote the folder, in a work folder that lies among the specifications. */
