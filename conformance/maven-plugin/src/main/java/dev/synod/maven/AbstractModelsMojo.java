@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
+import org.apache.maven.model.Profile;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -132,6 +133,7 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
 
     @Override
     final void run() throws IOException, InterruptedException, MojoExecutionException, MojoFailureException {
+        BuildReports reports = startReports();
         List<Model> selected = models();
         CheckSettings settings = settings(library(selected.stream().map(Model::module).toList()), deep || namesAllDeep(selected));
         TlcOptions options = TlcOptions.parse("TLC options", tlcOptions == null ? "" : tlcOptions).deadlock(deadlock)
@@ -153,7 +155,7 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
                 .analyzing(Vacuity.of(vacuity, strict && !pins()));
         CheckedModels report = runner.check(checker, selected, List::of, found -> {
             CheckedModels completed = complete(found, settings);
-            write(completed, settings);
+            write(completed, settings, reports);
             return completed;
         });
         tell(report);
@@ -176,8 +178,15 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
                 .allMatch(model -> selection().contains(model.name()) || selection().contains(model.shortName()));
     }
 
-    private void write(CheckedModels report, CheckSettings settings) throws IOException {
-        BuildReports reports = new BuildReports(reactor());
+    private BuildReports startReports() throws IOException {
+        List<String> profiles = reactor().project().getActiveProfiles().stream().map(Profile::getId).toList();
+        BuildReports reports = new BuildReports(reactor(), work(), givenByHand("synod.specs") + " " + config() + selection() + profiles);
+        Path json = work().resolve(reportName());
+        reports.deleteEarlier(sarif == null ? List.of(json) : List.of(json, sarif.toPath()), output(junit, "surefire-reports"));
+        return reports;
+    }
+
+    private void write(CheckedModels report, CheckSettings settings, BuildReports reports) throws IOException {
         reports.json(report, work().resolve(reportName()));
         reports.junit(report, output(junit, "surefire-reports"), this::again);
         if (sarif != null) {

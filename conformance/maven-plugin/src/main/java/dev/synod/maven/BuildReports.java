@@ -2,6 +2,7 @@ package dev.synod.maven;
 
 import dev.synod.files.OutputFile;
 import dev.synod.files.TemporaryFiles;
+import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.JsonReport;
@@ -10,10 +11,14 @@ import dev.synod.tlc.report.JUnitReport;
 import dev.synod.tlc.report.SarifReport;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -26,10 +31,51 @@ import org.jspecify.annotations.NullMarked;
 final class BuildReports {
     private final Map<String, Object> data;
     private final String execution;
+    /** The file that lists the names of the reports which this execution wrote when it last ran. */
+    private final Path index;
+    private final Set<String> names = new TreeSet<>();
 
-    BuildReports(Reactor reactor) {
+    /**
+     * Starts the reports of an execution.
+     *
+     * @param scope what chooses the models besides the POM. A check of other models replaces no earlier check
+     */
+    BuildReports(Reactor reactor, Path work, String scope) {
         data = reactor.session().getRequest().getData();
         execution = reactor.name() + " " + reactor.execution().getGoal();
+        String hash = new ContentHash().add("module", reactor.project().getArtifactId()).add("scope", scope)
+                .add("goal", reactor.execution().getGoal()).add("id", reactor.execution().getExecutionId()).hex();
+        index = work.resolve(".reports").resolve(hash.substring(0, 12) + ".txt");
+    }
+
+    /**
+     * Deletes what this execution wrote in an earlier build. Otherwise the failure of a model that is gone would stay,
+     * and so would a success if this build ends before it has results.
+     */
+    void deleteEarlier(List<Path> files, Path junit) throws IOException {
+        if (!Files.isRegularFile(index)) {
+            return;
+        }
+        List<String> earlier = Files.readAllLines(index);
+        List<Path> candidates = new ArrayList<>(files);
+        if (Files.isDirectory(junit)) {
+            try (Stream<Path> suites = Files.list(junit)) {
+                suites.filter(file -> file.getFileName().toString().startsWith("TEST-")).forEach(candidates::add);
+            }
+        }
+        synchronized (data) {
+            for (Path file : candidates) {
+                boolean isOwn = earlier.contains(file.getFileName().toString()) && !data.containsKey(key(file));
+                if (isOwn && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                    Files.delete(file);
+                }
+            }
+        }
+        Files.delete(index);
+    }
+
+    private static String key(Path file) {
+        return "dev.synod report " + file.toAbsolutePath().normalize();
     }
 
     private interface Merge {
@@ -70,11 +116,13 @@ final class BuildReports {
         Path absolute = file.toAbsolutePath().normalize();
         synchronized (data) {
             @SuppressWarnings("unchecked")
-            Map<String, String> parts = (Map<String, String>) data.computeIfAbsent("dev.synod report " + absolute,
+            Map<String, String> parts = (Map<String, String>) data.computeIfAbsent(key(file),
                     key -> new LinkedHashMap<String, String>());
             parts.put(execution, text);
             Files.createDirectories(absolute.resolveSibling(""));
             OutputFile.writeString(absolute, parts.size() == 1 ? text : merge.of(List.copyOf(parts.values())));
         }
+        names.add(file.getFileName().toString());
+        OutputFile.writeString(index, String.join("\n", names) + "\n");
     }
 }

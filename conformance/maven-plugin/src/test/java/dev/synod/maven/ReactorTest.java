@@ -106,6 +106,26 @@ class ReactorTest {
     }
 
     @Test
+    void aLaterBuildKeepsNoReportOfAnEarlierOne() throws Exception {
+        Path billing = root.resolve("billing");
+        Path suites = billing.resolve("target/surefire-reports");
+        String sarif = "-Dsynod.sarif=" + billing.resolve("target/all.sarif");
+        build(billing, "verify", sarif).failed();
+        write("billing/target/surefire-reports/TEST-OtherTest.xml", "<testsuite/>");
+        Files.move(billing.resolve("specs"), billing.resolve("models"));
+        model("billing/models/Bad", "");
+
+        build(billing, "verify", sarif).passed();
+        assertThat(suites.toFile().list()).containsExactlyInAnyOrder("TEST-synod.models.xml", "TEST-OtherTest.xml");
+
+        write("billing/models/manifest.json", "{");
+        build(billing, "verify", sarif).failed();
+        assertThat(suites.toFile().list()).containsExactly("TEST-OtherTest.xml");
+        assertThat(billing.resolve("target/synod/report.json")).doesNotExist();
+        assertThat(billing.resolve("target/all.sarif")).doesNotExist();
+    }
+
+    @Test
     void executionsOfADefaultGoalCountTogether() throws Exception {
         model("single/specs/Door", "");
         model("single/specs/Gate", "");
