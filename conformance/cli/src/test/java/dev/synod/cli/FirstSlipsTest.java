@@ -42,6 +42,12 @@ class FirstSlipsTest {
     }
 
     @Test
+    void aMisspeltModuleGetsARemedy() throws IOException {
+        assertThat(check("EXTENDS Natural VARIABLE x\nInit == x = 0\nNext == x' = x", "", "tlc").ending(2))
+                .containsSubsequence("module Natural", "fix", "Check the name");
+    }
+
+    @Test
     void aMissingValueShowsAModelValue() throws IOException {
         assertThat(check("CONSTANT N, None VARIABLE x\nInit == x = <<N, None>>\nNext == x' = x", "", "tlc").ending(2))
                 .contains("CONSTANT None = None");

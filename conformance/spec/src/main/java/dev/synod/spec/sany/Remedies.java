@@ -76,7 +76,8 @@ public final class Remedies {
         return general(message);
     }
 
-    private static Optional<String> general(String message) {
+    /** Returns the fix for an error whose message is enough to know it. */
+    public static Optional<String> general(String message) {
         return ParseRemedy.of(message).map(remedy -> Character.toUpperCase(remedy.charAt(0)) + remedy.substring(1));
     }
 

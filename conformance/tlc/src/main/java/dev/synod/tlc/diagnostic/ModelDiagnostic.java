@@ -5,6 +5,7 @@ import dev.synod.spec.difference.Rows;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.sany.Remedies;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.ModelVerdict;
@@ -158,7 +159,9 @@ public final class ModelDiagnostic {
 
     private void counterexample(CheckResult result) {
         if (result instanceof CheckResult.SpecError error && error.stage() != CheckResult.Stage.EVALUATION) {
-            report.warnings().stream().filter(Finding::refuses).findFirst().ifPresent(first -> wrapped("fix", first.remedy()));
+            report.warnings().stream().filter(Finding::refuses).findFirst().map(Finding::remedy)
+                    // An error without a place, such as a missing module, is not among the findings.
+                    .or(() -> Remedies.general(error.message())).ifPresent(fix -> wrapped("fix", fix));
         }
         List<State> states = result.states();
         if (!states.isEmpty()) {
