@@ -54,8 +54,8 @@ public final class LaunchFile {
     }
 
     /** Returns whether a file is a model of the Toolbox only by its content, and not by its name and place. */
-    static boolean isStray(Path file) {
-        return !isCurrent(file) && !isSnapshot(file) && SourceTree.textOrNothing(file).contains(TYPE);
+    static boolean isStray(Path file, String text) {
+        return !isCurrent(file) && !isSnapshot(file) && text.contains(TYPE);
     }
 
     private static boolean isSnapshot(Path file) {

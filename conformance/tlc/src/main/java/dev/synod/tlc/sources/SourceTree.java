@@ -52,7 +52,7 @@ public final class SourceTree {
 
     /** Returns the absolute paths of the Toolbox's models that were moved, or whose module was renamed. */
     public List<Path> strayLaunches() {
-        return absolute(LaunchFile.EXTENSION).filter(LaunchFile::isStray).toList();
+        return absolute(LaunchFile.EXTENSION).filter(file -> LaunchFile.isStray(file, textOrNothing(file))).toList();
     }
 
     /** Returns the absolute paths of the modules, without the Toolbox's copies. */
