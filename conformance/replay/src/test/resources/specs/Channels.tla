@@ -4,7 +4,7 @@ EXTENDS Naturals, Sequences, Bags
 CONSTANT Node
 VARIABLES pool, bag, fifo, inbox, parts
 
-Note(k) == [type |-> "Note", k |-> k]
+Note(i) == [type |-> "Note", k |-> i]
 
 Init ==
   /\ pool = {}

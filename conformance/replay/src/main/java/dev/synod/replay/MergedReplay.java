@@ -126,14 +126,16 @@ final class MergedReplay {
     /**
      * An event that a cut's states do not explain.
      *
-     * @param inAny whether none would explain it behind other nodes' events either
+     * @param inAny      whether none would explain it behind other nodes' events either
+     * @param inMessages whether only its messages are wrong. Then the other logs may be stuck because they wait for these
      */
     private record Failure(long level, SpecChecker.Session session, TraceEvent event, String log, long line,
-            TraceFormatException unfit, boolean inAny, Rejection place) {
+            TraceFormatException unfit, boolean inAny, boolean inMessages, Rejection place) {
         /** Returns whether this failure says more about the logs than another one. */
         boolean tellsMoreThan(Failure other) {
             return other == null || other.level < level
-                    || other.level == level && (other.unfit != null && unfit == null || !other.inAny && inAny);
+                    || other.level == level && (other.unfit != null && unfit == null || !other.inAny && inAny
+                            || !other.inAny && !other.inMessages && inMessages);
         }
     }
 
@@ -519,9 +521,11 @@ final class MergedReplay {
             lost = lost == null ? "in one of the orders " + unknown.reason() : lost;
             return false;
         }
-        Failure failure = new Failure(at.events(), at.session(), event, merge.name(log), line, unfit, session.mayComeFirst(), null);
+        boolean inMessages = session instanceof ReplaySession own && own.hasRefusedMessages(event);
+        Failure failure = new Failure(at.events(), at.session(), event, merge.name(log), line, unfit, session.mayComeFirst(),
+                inMessages, null);
         if (failure.tellsMoreThan(furthest)) {
-            furthest = new Failure(at.events(), at.session().fork(), event, merge.name(log), line, unfit, failure.inAny(),
+            furthest = new Failure(at.events(), at.session().fork(), event, merge.name(log), line, unfit, failure.inAny(), inMessages,
                     new Rejection(Arrays.stream(at.cut()).boxed().toList(), log));
         }
         return false;

@@ -48,7 +48,7 @@ import java.util.stream.Stream;
  * Gives the verdict on one trace: {@link TraceSearch} finds the states that explain its events, and {@link Explainer} says why there
  * are none.
  */
-final class ReplaySession implements SpecChecker.Session {
+final class ReplaySession implements SpecChecker.Session, UncheckedMessages {
     private final Assignment assignment;
     private final LoadedSpecification specification;
     private final String trace;
@@ -259,6 +259,16 @@ final class ReplaySession implements SpecChecker.Session {
     @Override
     public Object unfinishedLine() {
         return search.unfinishedLine();
+    }
+
+    /** Returns whether a step was refused for an event only because of its messages. */
+    boolean hasRefusedMessages(TraceEvent event) {
+        return search.reader().sends().hasRefused(event);
+    }
+
+    @Override
+    public List<String> uncheckedMessages() {
+        return search.reader().sends().notes();
     }
 
     @Override

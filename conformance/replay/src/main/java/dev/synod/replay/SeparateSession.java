@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * Follows the parts of a trace separately; a part has the events with the same value of one argument. Only for a specification
  * that consists of such parts: there the trace is a behaviour if and only if the events of each part are.
  */
-final class SeparateSession implements SpecChecker.Session {
+final class SeparateSession implements SpecChecker.Session, UncheckedMessages {
     private final String trace;
     private final String argument;
     /** A session that has seen no event. */
@@ -163,6 +163,11 @@ final class SeparateSession implements SpecChecker.Session {
     @Override
     public boolean hasTooManyStates() {
         return tooManyStates;
+    }
+
+    @Override
+    public List<String> uncheckedMessages() {
+        return fresh instanceof UncheckedMessages messages ? messages.uncheckedMessages() : List.of();
     }
 
     @Override

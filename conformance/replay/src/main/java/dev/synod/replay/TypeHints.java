@@ -5,6 +5,7 @@ import dev.synod.replay.result.Verdict;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.trace.reader.MappedName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,8 +21,12 @@ final class TypeHints {
     /** Returns the hints on a verdict, or else what the session has to add to it. */
     static List<Finding> of(Verdict verdict, List<MappedName> names, SpecChecker.Session session) {
         List<String> hints = of(verdict, names);
-        return Finding.each(verdict.exitCode() == 0 ? FindingKind.IMPOSSIBLE_STEP : FindingKind.TYPE_MISMATCH,
-                hints.isEmpty() ? session.notes(verdict) : hints);
+        FindingKind kind = verdict.exitCode() == 0 ? FindingKind.IMPOSSIBLE_STEP : FindingKind.TYPE_MISMATCH;
+        List<Finding> findings = new ArrayList<>(Finding.each(kind, hints.isEmpty() ? session.notes(verdict) : hints));
+        if (verdict.exitCode() == 0 && session instanceof UncheckedMessages messages) {
+            findings.addAll(Finding.each(FindingKind.UNCHECKED_FIELD, messages.uncheckedMessages()));
+        }
+        return findings;
     }
 
     /**

@@ -76,6 +76,49 @@ class SentMessagesTest {
         step("Two", "{'q':'a'}", note(1), note(2)).event("a", "Rotate", null, null).sent(note("'a'", 1)).isOk();
     }
 
+    private static TestTrace links(String action, String args, String sent) {
+        return TestTrace.of("Links").constants(NODES)
+                .header("'self':'p','network':['link','wire','server','counted','inbox']")
+                .event("a", action, args, null).sent(sent);
+    }
+
+    @Test
+    void anActionThatTakesNothingCannotReplaceAMessageInFlight() {
+        String twice = note(1) + "," + note(1);
+        String surplus = "more often than the specification";
+        assertThat(reason(step("Put", "{'k':1}", note(1)).event("a", "Put", "{'k':1}", null).sent(twice)))
+                .endsWith(surplus);
+        assertThat(reason(links("Count", null, note(1)).event("a", "Count", null, null).sent(twice))).endsWith(surplus);
+        String all = note("['a','b','c']", 1);
+        assertThat(reason(links("All", null, all).event("a", "All", null, null).sent(all + "," + note("'a'", 1))))
+                .endsWith(surplus);
+        step("Put", "{'k':1}", note(1)).event("a", "Post", "{'k':2}", null).sent(note(2) + "," + note(1)).diverges(2);
+        step("Put", "{'k':1}", note(1)).event("a", null, null, null).keys("'stutter':true").sent(note(1)).diverges(2);
+        step("Ask", "{'k':2}", "{'m':2}").event("a", "Ask", "{'k':0}", null).sent("{'m':2},{'m':0}").diverges(2);
+    }
+
+    @Test
+    void anActionThatTakesMayReplaceAMessageAndGetsAWarning() {
+        TestTrace again = links("Count", null, note(1)).event("a", "Again", null, null).sent(note(1));
+        again.isOk();
+        assertThat(again.replay().warnings()).anyMatch(warning -> warning.contains("a surplus copy goes unnoticed"));
+        assertThat(links("Count", null, note(1)).replay().warnings()).noneMatch(warning -> warning.contains("surplus"));
+    }
+
+    @Test
+    void keysThatAreRecordsOrSetsNameTheAddressee() {
+        for (String action : List.of("Link", "Wire")) {
+            links(action, "{'q':'b'}", note("'b'", 1)).isOk();
+            assertThat(reason(links(action, "{'q':'b'}", note("'c'", 1)))).endsWith("sends it to \"b\"");
+        }
+    }
+
+    @Test
+    void aNodeMayBeATuple() {
+        links("Serve", null, note("[['S',2]]", 1)).isOk();
+        assertThat(reason(links("Serve", null, note("[['S',1]]", 1)))).endsWith("sends it to <<\"S\", 2>>");
+    }
+
     @Test
     void aBroadcastReachesEveryAddressee() {
         step("Tell", "{'k':1}", note("['b','c']", 1)).isOk();
@@ -129,6 +172,28 @@ class SentMessagesTest {
     }
 
     @Test
+    void addresseesAndOptionalStepsThatEscapeTheCheckAreSaid() {
+        assertThat(step("Post", "{'k':1}", note("'b'", 1)).replay().warnings())
+                .as("another network has addressees")
+                .anyMatch(warning -> warning.contains("addressees of the sent messages are not checked"));
+        assertThat(step("Two", "{'q':'b'}", note(1), note(2)).replay().warnings())
+                .anyMatch(warning -> warning.contains("logged without their addressee"));
+        assertThat(step("Two", "{'q':'b'}", note("'b'", 1), note("'b'", 2)).replay().warnings())
+                .noneMatch(warning -> warning.contains("addressee"));
+        assertThat(step("Post", "{'k':1}", note(1)).event("a", "Post", "{'k':0}", null).sent(note(2))
+                .keys("'optional':true").replay().warnings())
+                .anyMatch(warning -> warning.contains("messages of an optional step are not checked"));
+    }
+
+    @Test
+    void aConstantIsNoNetworkAndAFunctionOfOtherValuesIsNoBag() {
+        assertThat(trace("'{Note(k) : k \\\\in 0..2}'").event("a", "Post", "{'k':1}", null).sent(note(2)).isMalformed())
+                .contains("is a constant", "The variables are pool");
+        assertThat(trace("{'is':'fifo','kind':'bag'}").event("a", "Two", "{'q':'b'}", null).replay().verdict())
+                .isInstanceOf(Verdict.Unknown.class).asString().contains("no number of copies");
+    }
+
+    @Test
     void aWrongNetworkIsAnErrorOfTheHeader() {
         assertThat(trace("'pol'").event("a", "Post", "{'k':1}", null).isMalformed())
                 .contains("trace:1", "pol", "The variables are pool");
@@ -166,6 +231,20 @@ class SentMessagesTest {
             assertThat(replayer.replayMerged(List.of(silent, file(folder, "b.ndjson", post(1, "b", 2, note(2)))),
                     TraceFormats.OWN).verdict())
                     .isInstanceOf(Verdict.Diverged.class);
+        }
+    }
+
+    @Test
+    void mergingBlamesTheSenderAndNotTheLogThatWaits(@TempDir Path folder) throws IOException {
+        String event = "{'n':1,'node':'%1$s','clock':{'%1$s':1},'action':'%2$s','args':{%3$s}}";
+        Path waiting = file(folder, "a.ndjson", event.formatted("a", "Rotate", ""));
+        Path silent = file(folder, "b.ndjson", event.formatted("b", "Two", "'q':'a'"));
+        try (Replayer replayer = Replayer.ofModule(MODULE)) {
+            for (List<Path> logs : List.of(List.of(waiting, silent), List.of(silent, waiting))) {
+                assertThat(replayer.replayMerged(logs, TraceFormats.OWN).verdict()).isInstanceOfSatisfying(
+                        Verdict.Diverged.class,
+                        diverged -> assertThat(diverged.divergence().closest().reason()).contains("the code did not"));
+            }
         }
     }
 

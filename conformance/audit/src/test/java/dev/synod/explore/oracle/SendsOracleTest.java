@@ -108,6 +108,23 @@ class SendsOracleTest {
                 60);
     }
 
+    @Test
+    void onUnusualKeysAndOnActionsThatTake() {
+        TraceHeader header = TraceHeader.of("Links").withConstants(Map.of("Node", Value.set(NODES))).withSelf("p")
+                .withNetworks(List.of("link", "wire", "server", "counted", "inbox").stream().map(TraceNetwork::of)
+                        .toList());
+        Value server = Value.tup(List.of(Value.of("S"), Value.of(2)));
+        List<TraceEvent> events = new ArrayList<>();
+        add(events, "Link", Map.of("q", Value.of("b")), note(1, "b"));
+        add(events, "Wire", Map.of("q", Value.of("c")), note(1, "c"));
+        add(events, "Serve", Map.of(), new SentMessage(List.of(server), note(1).message()));
+        add(events, "Count", Map.of(), note(1));
+        add(events, "Count", Map.of(), note(1));
+        add(events, "Again", Map.of(), note(1));
+        compare(Path.of("../replay/src/test/resources/specs/Links.tla"), new SpecTrace("run", header, events), NODES,
+                40);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"synod", "ricart-agrawala", "flood-set"})
     void onSimulatedRuns(String algorithm) {

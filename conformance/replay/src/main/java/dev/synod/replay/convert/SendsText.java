@@ -22,8 +22,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Writes the part of a module for stock TLC that checks the logged messages. The rule is written in TLA+ a second time,
- * in the resource {@code sends.txt}, so that TLC and the replay check each other. Only the shapes of the networks come
- * from the replay.
+ * in the resource {@code sends.txt}, so that TLC and the replay check each other. Only the shapes of the networks, and
+ * which actions may take from them, come from the replay.
  */
 @NullMarked
 final class SendsText {
@@ -87,6 +87,12 @@ final class SendsText {
             sent.to().forEach(node -> copies.add("[to |-> <<" + text.of(node) + ">>" + message));
         }
         return "<<" + String.join(", ", copies) + ">>";
+    }
+
+    /** Returns a sequence that says for each network whether the action of an event may take a message from it. */
+    String takes(TraceEvent event) {
+        return networks.stream().map(network -> truth(network.mayBeTakenFrom(event)))
+                .collect(Collectors.joining(", ", "<<", ">>"));
     }
 
     /**

@@ -128,7 +128,7 @@ public final class TlaConverter {
         module.append(PRELUDE);
         constants(header, text, module, config);
         for (int t = 0; t < traces.size(); t++) {
-            data(t + 1, traces.get(t), text, module);
+            data(t + 1, traces.get(t), sends, text, module);
         }
         gather("Trace_Headers", "Trace_Header_", traces.size(), module);
         gather("Trace_Events", "Trace_Events_", traces.size(), module);
@@ -407,13 +407,13 @@ public final class TlaConverter {
     }
 
     /** Writes the data of one trace: its events, and what its header says. */
-    private void data(int t, SpecTrace trace, TlaText text, StringBuilder module) {
+    private void data(int t, SpecTrace trace, SendsText sends, TlaText text, StringBuilder module) {
         TraceHeader header = trace.header();
         module.append("Trace_Events_").append(t).append("(Trace_x) == <<\n");
         String separator = "  ";
         for (TraceEvent event : trace.events()) {
             try {
-                module.append(separator).append(event(trace.header(), event, text));
+                module.append(separator).append(event(trace.header(), event, sends, text));
             } catch (SpecException e) {
                 throw new SpecException(trace.name() + ": event " + event.n() + ": " + e.getMessage());
             }
@@ -473,7 +473,7 @@ public final class TlaConverter {
                         .anyMatch(e -> holds(e.key(), value) || holds(e.value(), value));
     }
 
-    private String event(TraceHeader header, TraceEvent event, TlaText text) {
+    private String event(TraceHeader header, TraceEvent event, SendsText sends, TlaText text) {
         Map<String, Value> whole = new LinkedHashMap<>();
         List<Map.Entry<String, String>> changed = new ArrayList<>();
         event.state().forEach((variable, value) -> {
@@ -497,6 +497,7 @@ public final class TlaConverter {
                 Map.entry("changed", TlaText.record(changed))));
         if (!header.networks().isEmpty()) {
             fields.add(Map.entry("sent", SendsText.sent(event, text)));
+            fields.add(Map.entry("takes", sends.takes(event)));
             fields.add(Map.entry("interrupted", SendsText.truth(event.details().interrupted())));
         }
         return TlaText.record(fields);

@@ -1,7 +1,9 @@
 package dev.synod.replay.engine.messages;
 
+import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -23,6 +25,15 @@ record Added(Channel channel, boolean ordered, Value message, @Nullable List<Val
     boolean isAddressedLike(Send send) {
         Value logged = send.to();
         return logged == null || to == null || to.stream().anyMatch(node -> Send.isSameNode(node, logged));
+    }
+
+    /** Returns whether only the keys of its channel say to whom it goes, and no field of the message does. */
+    boolean hasAddresseeOutsideMessage() {
+        if (to == null || channel.network().declared().addressee().isPresent()) {
+            return false;
+        }
+        Value[] fields = message instanceof FunctionValue record ? record.values() : new Value[0];
+        return Arrays.stream(fields).noneMatch(to::contains);
     }
 
     /** Returns the words that name the addressee, with a space in front; empty if there is none. */

@@ -117,7 +117,8 @@ final class CertainSends {
         return found;
     }
 
-    private static boolean is(Expr expr, String module, String name) {
+    /** Returns whether an expression applies an operator of a standard module. */
+    static boolean is(Expr expr, String module, String name) {
         return expr instanceof Expr.Call call && call.symbol() instanceof Definition operator
                 && operator.is(module, name);
     }

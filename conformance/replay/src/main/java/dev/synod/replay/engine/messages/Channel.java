@@ -2,6 +2,7 @@ package dev.synod.replay.engine.messages;
 
 import dev.synod.engine.model.Partial;
 import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.LargeFunction;
@@ -10,6 +11,7 @@ import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -113,8 +115,16 @@ record Channel(Network network, List<Value> path, Value before, Value after) {
         return kept;
     }
 
-    private static long count(Value bag, Value message) {
-        return FunctionValue.cast(bag).get(message) instanceof IntValue count ? count.value() : 0;
+    private long count(Value bag, Value message) {
+        Value copies = FunctionValue.cast(bag).get(message);
+        if (copies == null) {
+            return 0;
+        } else if (copies instanceof IntValue count) {
+            return count.value();
+        }
+        throw new EvalException("the network's channel " + name() + " is read as a bag, but it maps "
+                + ValueText.brief(message) + " to " + ValueText.brief(copies) + ", which is no number of copies. "
+                + "Correct its \"kind\" or \"depth\", or extract the messages with a \"view\"");
     }
 
     /** Returns the distinct messages after the step that fit a logged one. */
@@ -143,12 +153,13 @@ record Channel(Network network, List<Value> path, Value before, Value after) {
     }
 
     /** Returns the nodes of which a logged addressee of a message here must be one; null if any will do. */
-    @Nullable List<Value> allowedAddressees(Value message, Value sender) {
+    @Nullable List<Value> allowedAddressees(Value message, Value sender, List<Send> logged) {
         List<Value> named = network.addressees(message);
         if (named != null) {
             return named;
         }
-        List<Value> receivers = network.receivers(path, sender);
+        boolean composite = !path.isEmpty() && logged.stream().anyMatch(Send::hasCompositeAddressee);
+        List<Value> receivers = network.receivers(path, sender, composite);
         return receivers.isEmpty() ? null : receivers;
     }
 

@@ -1,11 +1,14 @@
 package dev.synod.replay.engine.messages;
 
 import dev.synod.engine.value.Value;
+import dev.synod.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  * <li>Every added message is logged, and those of one sequence in their order.
  * <li>Every other logged message may have left its channel as it is: it is in a set already, or it replaces an equal
- *     one that the sender has taken from its own bag or sequence. A network that drops messages is exempt from this
- *     rule.
+ *     one that the sender's action may take from its own bag or sequence. A network that drops messages is exempt from
+ *     this rule.
  * <li>A logged addressee is the one that the specification names, if it names one. If it names a set, a new message
  *     goes to all.
  * </ol>
@@ -25,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class Matching {
     private static final int NONE = -1;
 
+    private final TraceEvent event;
     private final Value sender;
     private final List<Send> logged;
     private final boolean preferBags;
@@ -33,9 +37,11 @@ final class Matching {
     private final int[] partner;
     /** For each added message, the index of its logged one. */
     private final int[] loggedAs;
+    private final Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
 
     /** Pairs as many messages as possible; see {@link Channel#kind} for the last argument. */
-    Matching(Value sender, List<Send> logged, List<Channel> changed, boolean preferBags) {
+    Matching(TraceEvent event, Value sender, List<Send> logged, List<Channel> changed, boolean preferBags) {
+        this.event = event;
         this.sender = sender;
         this.logged = logged;
         this.preferBags = preferBags;
@@ -63,7 +69,7 @@ final class Matching {
         boolean ordered = kind == Channel.Kind.SEQUENCE;
         List<Value> named = channel.network().addressees(message);
         if (named == null) {
-            return List.of(new Added(channel, ordered, message, channel.allowedAddressees(message, sender)));
+            return List.of(new Added(channel, ordered, message, channel.allowedAddressees(message, sender, logged)));
         } else if (logged.stream().anyMatch(send -> send.to() == null && send.is(message))) {
             return List.of(new Added(channel, ordered, message, named));
         }
@@ -103,15 +109,16 @@ final class Matching {
     /**
      * Returns how the messages differ; null if they agree.
      *
-     * @param all         gives all channels of the step, also the unchanged ones
-     * @param drops       whether the second rule is waived
-     * @param interrupted whether added messages may be missing
+     * @param all   gives all channels of the step, also the unchanged ones
+     * @param drops whether the second rule is waived
      */
-    @Nullable Mismatch mismatch(Supplier<List<Channel>> all, boolean drops, boolean interrupted) {
+    @Nullable Mismatch mismatch(Supplier<List<Channel>> all, boolean drops) {
         List<Added> missing = new ArrayList<>();
         for (int i = 0; i < added.size(); i++) {
             if (loggedAs[i] == NONE) {
                 missing.add(added.get(i));
+            } else {
+                noteAddressee(added.get(i), logged.get(loggedAs[i]));
             }
         }
         List<Send> extra = new ArrayList<>();
@@ -120,7 +127,7 @@ final class Matching {
                 extra.add(logged.get(i));
             }
         }
-        boolean complete = missing.isEmpty() || interrupted;
+        boolean complete = missing.isEmpty() || event.details().interrupted();
         if (complete && drops) {
             extra.clear();
         } else if (!extra.isEmpty()) {
@@ -131,20 +138,39 @@ final class Matching {
         return complete && extra.isEmpty() ? wrongOrder() : new Mismatch.Unpaired(missing, extra, added);
     }
 
+    /** Returns what {@link #mismatch} could not compare. */
+    Set<Doubt> doubts() {
+        return doubts;
+    }
+
+    private void noteAddressee(Added copy, Send send) {
+        if (!copy.channel().network().isNamed()) {
+            return;
+        } else if (send.to() != null && copy.to() == null) {
+            doubts.add(Doubt.UNNAMED_ADDRESSEE);
+        } else if (send.to() == null && copy.hasAddresseeOutsideMessage()) {
+            doubts.add(Doubt.UNLOGGED_ADDRESSEE);
+        }
+    }
+
     /** Decides the second rule for one channel, and counts the copies that were replaced there. */
     private boolean leavesUnchanged(Send send, Channel channel, Map<List<Object>, Integer> replaced) {
         Channel.Kind kind = channel.kind(preferBags);
         for (Value message : channel.fitting(send, kind)) {
-            Added there = new Added(channel, false, message, channel.allowedAddressees(message, sender));
+            Added there = new Added(channel, false, message, channel.allowedAddressees(message, sender, logged));
             if (!there.isAddressedLike(send)) {
                 continue;
             } else if (kind == Channel.Kind.SET) {
                 return true;
             }
-            boolean senderMayTake = there.isAddressedLike(new Send(sender, message));
+            boolean senderMayTake = there.isAddressedLike(new Send(sender, message))
+                    && channel.network().mayBeTakenFrom(event);
             List<Object> copy = List.of(channel.name(), message);
             if (senderMayTake && replaced.getOrDefault(copy, 0) < channel.lasting(message, kind)) {
                 replaced.merge(copy, 1, Integer::sum);
+                if (channel.network().isNamed()) {
+                    doubts.add(Doubt.REPLACED_COPY);
+                }
                 return true;
             }
         }

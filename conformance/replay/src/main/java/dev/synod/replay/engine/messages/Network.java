@@ -6,6 +6,7 @@ import dev.synod.engine.State;
 import dev.synod.engine.Variable;
 import dev.synod.engine.compile.Context;
 import dev.synod.engine.model.Evaluation;
+import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.LargeFunction;
@@ -19,11 +20,14 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolutionException;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceNetwork;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -43,6 +47,8 @@ public final class Network {
     private final Set<String> variables = new HashSet<>();
     /** For each key on the way to a channel, whether it is the field of a record, and so no node. */
     private final List<Boolean> fieldKeys = new ArrayList<>();
+    /** For each logged action, whether it may take a message; the key null stands for any action. */
+    private final Map<@Nullable String, Boolean> taking = new HashMap<>();
     private boolean onlySets;
 
     /**
@@ -63,9 +69,14 @@ public final class Network {
     }
 
     private Function<State, Value> ofState(String text) {
-        Engine engine = parsed("", text, Level.STATE,
-                "The variables are " + String.join(", ", specification.variables().keySet()));
+        String remedy = "The variables are " + String.join(", ", specification.variables().keySet());
+        Engine engine = parsed("", text, Level.STATE, remedy);
         Definition definition = engine.spec().definition(DEFINITION).orElseThrow();
+        if (definition.level().atMost(Level.CONSTANT)) {
+            // The set of all possible messages would accept any of them, and ask for none.
+            throw new SpecException("the network " + text + " is a constant, so no step can add a message to it. "
+                    + remedy);
+        }
         Exprs.declared(definition.body()).forEach(symbol -> variables.add(symbol.name()));
         Evaluator evaluator = new Evaluator(engine);
         return state -> evaluator.value(definition.body(), engine.top(), state, specification.unknown()).settled();
@@ -163,9 +174,12 @@ public final class Network {
         return expression.equals(variable) || variables.contains(variable);
     }
 
-    /** Returns whether the specification says to whom a message goes. */
-    boolean hasAddressees() {
-        return addressee != null || fieldKeys.contains(false);
+    /**
+     * Returns whether the user has named this network. The runtime, which guesses one, logs the same for all
+     * specifications, whether or not it can be checked.
+     */
+    boolean isNamed() {
+        return declared.expression().isPresent();
     }
 
     /** Returns the nodes that must each get a message, by the header's expression; null if it has none. */
@@ -184,20 +198,50 @@ public final class Network {
     }
 
     /**
-     * Returns the keys of a channel that may name its receiver: those that are not the sender. Empty if none names a
-     * node.
+     * Returns the nodes that the keys of a channel name and that may be its receiver: those that are not the sender.
+     * Empty if no key names a node.
+     *
+     * @param composite whether nodes are values such as {@code <<"Server", 1>>}, which are otherwise taken for pairs
      */
-    List<Value> receivers(List<Value> path, Value sender) {
+    List<Value> receivers(List<Value> path, Value sender, boolean composite) {
         List<Value> nodes = new ArrayList<>();
         for (int i = 0; i < path.size(); i++) {
             if (!fieldKeys.get(i)) {
-                nodes.addAll(path.get(i) instanceof TupleValue pair ? Arrays.asList(pair.values())
-                        : List.of(path.get(i)));
+                nodes.addAll(nodesOf(path.get(i), composite));
             }
         }
-        nodes.removeIf(node -> !Send.isScalar(node));
         List<Value> others = nodes.stream().filter(node -> !Send.isSameNode(node, sender)).toList();
         return others.isEmpty() ? nodes.stream().limit(1).toList() : others;
+    }
+
+    /** A key is a node, or a tuple, record or set of nodes. */
+    private static List<Value> nodesOf(Value key, boolean composite) {
+        List<Value> parts = new ArrayList<>();
+        if (key instanceof FunctionValue function) {
+            parts.addAll(Arrays.asList(function.values()));
+        } else if (key instanceof SetValue set) {
+            set.forEach(parts::add);
+        } else {
+            parts.add(key);
+        }
+        if (composite) {
+            return parts.stream().anyMatch(Send::isScalar) ? List.of(key) : parts;
+        }
+        parts.removeIf(part -> !Send.isScalar(part));
+        return parts;
+    }
+
+    /** Returns false only if no step of an event takes a message from a bag or sequence of this network. */
+    public boolean mayBeTakenFrom(TraceEvent event) {
+        if (event.details().stutter()) {
+            return false;
+        }
+        Variable variable = variable();
+        return variable == null || taking.computeIfAbsent(event.action(), action -> {
+            List<Plan> plans = action == null ? specification.plans() : specification.named(action);
+            return plans == null || plans.isEmpty()
+                    || plans.stream().anyMatch(plan -> Takes.isPossible(specification.engine(), plan, variable));
+        });
     }
 
     /** Returns the channels after a step: all of them, or only those that it may have changed. */

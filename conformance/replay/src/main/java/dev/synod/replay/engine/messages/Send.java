@@ -2,7 +2,9 @@ package dev.synod.replay.engine.messages;
 
 import dev.synod.engine.model.Partial;
 import dev.synod.engine.value.Atom;
+import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,10 @@ record Send(@Nullable Value to, Value message) {
 
     private static String name(Value node) {
         return node instanceof Atom atom ? atom.text() : node.toString();
+    }
+
+    boolean hasCompositeAddressee() {
+        return to instanceof FunctionValue || to instanceof SetValue;
     }
 
     boolean is(Value actual) {

@@ -110,7 +110,7 @@ public final class SendCheck {
         Encoding encoding = new Encoding(specification.values());
         List<SentMessage> required = new ArrayList<>();
         for (Channel channel : channels(from, to, false)) {
-            List<Value> receivers = channel.network().receivers(channel.path(), sender);
+            List<Value> receivers = channel.network().receivers(channel.path(), sender, false);
             for (Value message : channel.added(channel.kind(false))) {
                 required.add(new SentMessage(receivers.size() == 1 ? List.of(encoding.of(receivers.get(0))) : List.of(),
                         encoding.of(message)));
@@ -145,24 +145,9 @@ public final class SendCheck {
         if (!headerHasNetwork && !event.sent().isEmpty()) {
             notes.add(UNCHECKED + "the header names no network. To check them, name the "
                     + "specification's variable: \"network\" in the header, or network(variable) with Tracer");
-        } else if (lacksAddressees() && event.sent().stream().anyMatch(sent -> !sent.to().isEmpty())) {
-            notes.add("the addressees of the sent messages are not checked. To check them, say whom a message m "
-                    + "is for: \"network\":{\"is\":...,\"to\":\"m.dest\"}, "
-                    + "or network(variable, \"m.dest\") with Tracer");
+        } else if (event.details().optional() && !event.sent().isEmpty() && isOn()) {
+            notes.add(Doubt.OPTIONAL_STEP.warning());
         }
-    }
-
-    /**
-     * Only a network that the user has named counts: the runtime always logs addressees, whether or not they can be
-     * checked.
-     */
-    private boolean lacksAddressees() {
-        for (Network network : networks()) {
-            if (network.hasAddressees() || network.declared().expression().isEmpty()) {
-                return false;
-            }
-        }
-        return isOn();
     }
 
     /** Returns warnings about what was logged and is not checked. */
@@ -181,14 +166,18 @@ public final class SendCheck {
             return null;
         }
         Supplier<List<Channel>> all = () -> channels(from, to, true);
-        boolean interrupted = event.details().interrupted();
-        Mismatch mismatch = new Matching(sender, logged, changed, false).mismatch(all, drops, interrupted);
-        // Integer messages make some values both a sequence and a bag. Either reading may explain the event.
-        if (mismatch == null || new Matching(sender, logged, changed, true).mismatch(all, drops, interrupted) == null) {
-            return null;
+        Matching matching = new Matching(event, sender, logged, changed, false);
+        Mismatch mismatch = matching.mismatch(all, drops);
+        if (mismatch != null) {
+            // Integer messages make some values both a sequence and a bag. Either reading may explain the event.
+            matching = new Matching(event, sender, logged, changed, true);
+            if (matching.mismatch(all, drops) != null) {
+                refused = event;
+                return mismatch;
+            }
         }
-        refused = event;
-        return mismatch;
+        matching.doubts().forEach(doubt -> notes.add(doubt.warning()));
+        return null;
     }
 
     /** Returns whether the last step that was refused for its messages was one of this event. */
