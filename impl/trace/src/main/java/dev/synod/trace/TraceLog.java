@@ -22,6 +22,7 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -240,10 +241,19 @@ final class TraceLog implements TestTrace {
         return !closed;
     }
 
-    /** Converts a message and its addressees. It fails here, not on the tracer's thread, if they cannot be written. */
-    SentMessage message(Collection<?> to, @Nullable Object message) {
-        SentMessage sent = new SentMessage(to.stream().map(this::addressee).toList(), ids.convert(message));
-        ValueJson.text(SentMessage.toValue(List.of(sent)));
+    /**
+     * Converts a message and its addressees. It fails here, not on the tracer's thread, if they cannot be written.
+     *
+     * @param to a node or a collection of nodes; null if it is not known
+     * @return the message, or none if it goes to an empty collection
+     */
+    List<SentMessage> messages(@Nullable Object to, @Nullable Object message) {
+        Collection<?> nodes = to instanceof Collection<?> several ? several : Stream.ofNullable(to).toList();
+        if (to != null && nodes.isEmpty()) {
+            return List.of();
+        }
+        List<SentMessage> sent = List.of(new SentMessage(nodes.stream().map(this::addressee).toList(), ids.convert(message)));
+        ValueJson.text(SentMessage.toValue(sent));
         return sent;
     }
 

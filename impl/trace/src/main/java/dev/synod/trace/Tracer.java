@@ -431,13 +431,16 @@ public final class Tracer implements Closeable {
      */
     public <M> Consumer<M> sending(Consumer<M> transport) {
         transports.wrapped();
-        return message -> transports.send(List.of(), message, () -> transport.accept(message));
+        return message -> transports.send(null, message, () -> transport.accept(message));
     }
 
-    /** Wraps a transport that takes an addressee and a message, and logs both; otherwise like {@link #sending}. */
+    /**
+     * Wraps a transport that takes an addressee, or a collection of them, and a message. It logs both, and is otherwise like
+     * {@link #sending}.
+     */
     public <N, M> BiConsumer<N, M> sendingTo(BiConsumer<N, M> transport) {
         transports.wrapped();
-        return (to, message) -> transports.send(to == null ? List.of() : List.of(to), message, () -> transport.accept(to, message));
+        return (to, message) -> transports.send(to, message, () -> transport.accept(to, message));
     }
 
     /**
@@ -671,20 +674,20 @@ public final class Tracer implements Closeable {
 
         /** Lists a message that the step sends, where no transport can be {@linkplain Tracer#sending wrapped}. */
         public Step sends(Object message) {
-            return trace == null ? this : change(() -> addSent(List.of(), message));
+            return trace == null ? this : change(() -> addSent(null, message));
         }
 
-        /** Lists a message that the step sends to a node. */
+        /** Lists a message that the step sends to a node, or to each node of a collection. */
         public Step sends(Object to, Object message) {
             return trace == null ? this : change(() -> {
                 refuseIf(to == null, "the addressee of a message is null");
-                addSent(List.of(to), message);
+                addSent(to, message);
             });
         }
 
-        private void addSent(List<Object> to, Object message) {
+        private void addSent(Object to, Object message) {
             try {
-                details = details.withSent(Description.joined(details.sent(), List.of(trace.message(to, message))));
+                details = details.withSent(Description.joined(details.sent(), trace.messages(to, message)));
             } catch (RuntimeException e) {
                 throw refusing("its message: " + e.getMessage(), e);
             }

@@ -53,9 +53,9 @@ final class Transports {
     /**
      * Logs a message, and then sends it.
      *
-     * @param to the addressee, as a list of one; empty if it is not known
+     * @param to the addressee, or a collection of them; null if it is not known
      */
-    void send(List<?> to, @Nullable Object message, Runnable transport) {
+    void send(@Nullable Object to, @Nullable Object message, Runnable transport) {
         Outbox outbox = current.get();
         TraceLog trace = outbox == null ? null : outbox.trace();
         if (outbox == null || trace == null || only == null && !trace.isOpen()) {
@@ -75,17 +75,17 @@ final class Transports {
         }
     }
 
-    private void log(TraceLog trace, Outbox outbox, List<?> to, @Nullable Object message) {
-        SentMessage sent;
+    private void log(TraceLog trace, Outbox outbox, @Nullable Object to, @Nullable Object message) {
+        List<SentMessage> sent;
         try {
-            sent = trace.message(to, message);
+            sent = trace.messages(to, message);
         } catch (RuntimeException e) {
             refuse(trace, outbox.action + " was refused, its message: " + e.getMessage(), e);
             return;
         }
-        if (!outbox.add(sent)) {
-            String why = outbox.action + " had been written or discarded when its thread sent " + sent.message()
-                    + ". Log a step for the message, or send it before log()";
+        if (!sent.stream().allMatch(outbox::add)) {
+            String why = outbox.action + " had been written or discarded when its thread sent "
+                    + sent.get(0).message() + ". Log a step for the message, or send it before log()";
             refuse(trace, why, trace.watch.late(new IllegalStateException("The step " + why + ".")));
         }
     }

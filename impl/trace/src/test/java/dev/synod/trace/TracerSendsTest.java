@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -49,6 +50,17 @@ class TracerSendsTest {
         assertThat(lines.get(0)).contains("'network':'msgs'").endsWith("'source':{}}");
         assertThat(lines.get(1)).endsWith("'sent':[{'m':0},{'to':['b'],'m':1},{'to':['c'],'m':2}]}");
         assertThat(lines.get(2)).doesNotContain("sent");
+    }
+
+    @Test
+    void aMessageToACollectionGoesToEachOfItsNodes() {
+        List<String> lines = lines(NETWORK, tracer -> {
+            BiConsumer<List<String>, Integer> network = tracer.sendingTo((to, message) -> { });
+            tracer.step("A").at("a").sends(Set.of("b"), 0).sends(Set.of(), 1).log();
+            network.accept(List.of("b", "c"), 2);
+            network.accept(List.of(), 3);
+        });
+        assertThat(lines.get(1)).endsWith("'sent':[{'to':['b'],'m':0},{'to':['b','c'],'m':2}]}");
     }
 
     @Test
