@@ -196,7 +196,7 @@ class SentMessagesTest {
     @Test
     void aWrongNetworkIsAnErrorOfTheHeader() {
         assertThat(trace("'pol'").event("a", "Post", "{'k':1}", null).isMalformed())
-                .contains("trace:1", "pol", "The variables are pool");
+                .contains("trace:1", "names pol, which the specification does not have", "The variables are pool");
         assertThat(trace("'Len(parts.requests)'").event("a", "Post", "{'k':1}", null).isMalformed())
                 .contains("not made of sets");
         assertThat(step("Post", "{'k':1}", "{'message':1}").isMalformed()).contains("trace:2", "in \"sent\"");

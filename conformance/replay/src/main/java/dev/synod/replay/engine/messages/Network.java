@@ -99,6 +99,10 @@ public final class Network {
         try {
             engine = specification.extended(DEFINITION + parameters + " ==\n" + text + "\n");
         } catch (ResolutionException e) {
+            if (text.chars().allMatch(Character::isJavaIdentifierPart)) {
+                throw new SpecException("the network names " + text + ", which the specification does not have. "
+                        + remedy);
+            }
             throw new SpecException("the network's expression " + text + " does not parse: " + Evaluation.message(e)
                     + ". " + remedy);
         }
