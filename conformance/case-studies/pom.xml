@@ -11,11 +11,12 @@
   <artifactId>synod-case-studies</artifactId>
   <packaging>jar</packaging>
   <name>Synod :: Conformance :: Case studies</name>
-  <description>Tests two Raft libraries, unchanged, against TLA+ specifications.</description>
+  <description>Tests three Raft libraries, unchanged, against TLA+ specifications.</description>
   <properties>
     <!-- There are only tests, so nothing is published. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <sofa-jraft.version>1.4.0</sofa-jraft.version>
   </properties>
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-junit</artifactId><scope>test</scope></dependency>
@@ -34,9 +35,30 @@
         <exclusion><groupId>org.fusesource.leveldbjni</groupId><artifactId>leveldbjni-all</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>com.alipay.sofa</groupId><artifactId>jraft-core</artifactId><version>${sofa-jraft.version}</version><scope>test</scope>
+      <exclusions>
+        <!-- The study replaces the storage and the transport. -->
+        <exclusion><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></exclusion>
+        <exclusion><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></exclusion>
+        <exclusion><groupId>com.alipay.sofa</groupId><artifactId>bolt</artifactId></exclusion>
+        <exclusion><groupId>com.alipay.sofa</groupId><artifactId>hessian</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>${slf4j.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- SOFAJRaft reads the array inside an ArrayList. -->
+          <argLine>${tests.jvm} --add-opens java.base/java.util=ALL-UNNAMED</argLine>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>
