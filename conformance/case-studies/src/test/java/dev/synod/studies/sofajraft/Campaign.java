@@ -32,6 +32,9 @@ public final class Campaign {
                     .check(seed, runs);
         } catch (AssertionError failure) {
             System.out.println(failure.getMessage());
+            if (failure.getCause() != null) {
+                failure.getCause().printStackTrace();
+            }
             System.exit(1);
         }
     }

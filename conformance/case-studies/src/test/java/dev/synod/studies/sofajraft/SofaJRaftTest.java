@@ -40,11 +40,11 @@ class SofaJRaftTest {
 
     @Test
     void aRunWithARestartAndAPartitionConformsAndMakesProgress() {
+        String faults = "seed=1 end=1500 crash(a)@600+200 partition(b)@900+500 healthy(a,b,c)@1500+30000";
         String requests = IntStream.range(0, 60).mapToObj(i -> " request(" + "abcb".charAt(i % 4) + ")@" + 25 * i)
                 .collect(Collectors.joining());
         try (SimulationTest<?> test = new Cluster(Set.of(OWN_VOTE_AT_LEAD)).test()) {
-            test.progress(ProgressOptions.DEFAULT.awaiting("Reply", "EndRead"))
-                    .check("seed=1 end=1500 crash(a)@600+200 partition(b)@900+500 healthy(a,b,c)@1500+30000" + requests);
+            test.progress(ProgressOptions.DEFAULT.awaiting("Reply", "EndRead")).check(faults + requests);
         }
     }
 
