@@ -23,9 +23,9 @@ final class PageWriter {
     private static final ObjectMapper JSON = new ObjectMapper();
     /** In this order: each uses only what stands before it, until the last one starts. */
     private static final List<String> SCRIPTS = List.of("base.js", "data.js", "tla.js", "state.js", "graph.js", "topology.js",
-            "ledger.js", "story.js", "labels.js", "diagram.js", "player.js", "export.js", "module.js", "java.js",
-            "timeline.js", "trace.js", "model.js", "messages.js", "overview.js", "coverage.js", "exploration.js", "valence.js",
-            "proof.js", "learn.js", "calls.js", "claims.js", "theme.js", "main.js");
+            "ledger.js", "story.js", "labels.js", "routes.js", "diagram.js", "simulation-lines.js", "simulation-view.js",
+            "player.js", "export.js", "module.js", "java.js", "timeline.js", "trace.js", "model.js", "messages.js", "overview.js",
+            "coverage.js", "exploration.js", "valence.js", "proof.js", "learn.js", "calls.js", "claims.js", "theme.js", "main.js");
     /** The stepping page has the report's views, and these in place of the last script. */
     private static final List<String> STEPPING = List.of("step/client.js", "step/choices.js", "step/run.js", "step/network.js",
             "step/tools.js", "step/main.js");
@@ -103,7 +103,7 @@ final class PageWriter {
                 import * as preactHooks from "preact/hooks";
                 Object.assign(window, { preact, preactHooks });
                 """;
-        map.add("spacetime", globals + resource("base.js") + resource("story.js") + resource("diagram.js")
+        map.add("spacetime", globals + resource("base.js") + resource("story.js") + resource("routes.js") + resource("diagram.js")
                 + "export { Arrows, drawing, foldedRows, foldedView };\n");
         StringBuilder main = new StringBuilder(licence()).append(globals);
         for (String script : scripts) {

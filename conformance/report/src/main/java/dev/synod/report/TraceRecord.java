@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Replays a trace and notes what the page shows of each event: what was logged, which event sent what it received, and
@@ -47,6 +48,7 @@ final class TraceRecord extends ForwardingTrace {
     private final long first;
     private final long most;
     private final Messages messages;
+    private final LoggedMessages loggedMessages;
     private final Names nodes = new Names();
     private final Names actions = new Names();
     private final List<Integer> nodeOf = new ArrayList<>();
@@ -80,6 +82,7 @@ final class TraceRecord extends ForwardingTrace {
         this.first = first;
         this.most = most;
         this.messages = new Messages(source.header().nullConstant());
+        this.loggedMessages = new LoggedMessages(source.header().nullConstant());
     }
 
     /**
@@ -180,7 +183,9 @@ final class TraceRecord extends ForwardingTrace {
         }
         events.withArray("clock").add(clock);
         events.withArray("line").add(lineOf);
+        events.withArray("sent").add(sent(pending));
         messages.event(pending);
+        loggedMessages.event(pending, messages.sources().get(nodeOf.size() - 1));
         changes.endOfRow();
         pending = null;
         if (nodeOf.size() % PART == 0) {
@@ -199,6 +204,14 @@ final class TraceRecord extends ForwardingTrace {
         if (event.args() != null) {
             event.args().forEach((name, value) -> array.add(name).add(value.toString()));
         }
+        return array;
+    }
+
+    /** Returns each message of an event, followed by its addressees. */
+    private static ArrayNode sent(TraceEvent event) {
+        ArrayNode array = NODES.arrayNode();
+        event.sent().forEach(each -> array.add(each.message().toString())
+                .add(each.to().stream().map(LoggedMessages::name).collect(Collectors.joining(", "))));
         return array;
     }
 
@@ -222,9 +235,13 @@ final class TraceRecord extends ForwardingTrace {
         index.set("actions", actions.json());
         ints(index.putArray("node"), nodeOf);
         ints(index.putArray("action"), actionOf);
-        ints(index.putArray("from"), messages.sources());
-        ints(index.putArray("arrival"), messages.arrivals().stream().map(Enum::ordinal).toList());
-        ints(index.putArray("unheard"), messages.neverReceived());
+        if (loggedMessages.isEmpty()) {
+            arrows(index, messages.sources(), messages.arrivals(), messages.neverReceived());
+        } else {
+            arrows(index, loggedMessages.sources(), loggedMessages.arrivals(), loggedMessages.neverReceived());
+            ArrayNode further = index.putArray("further");
+            loggedMessages.further().forEach(rows -> ints(further.addArray(), rows));
+        }
         ObjectNode summary = NODES.objectNode();
         summary.put("first", first);
         summary.put("rows", nodeOf.size());
@@ -235,6 +252,12 @@ final class TraceRecord extends ForwardingTrace {
         ArrayNode networks = summary.putArray("networks");
         messages.networks().forEach(networks::add);
         return new Recorded(validated, summary, Compressed.of(index), eventParts, changeParts);
+    }
+
+    private static void arrows(ObjectNode index, List<Integer> sources, List<Messages.Arrival> arrivals, List<Integer> unheard) {
+        ints(index.putArray("from"), sources);
+        ints(index.putArray("arrival"), arrivals.stream().map(Enum::ordinal).toList());
+        ints(index.putArray("unheard"), unheard);
     }
 
     private static void ints(ArrayNode array, List<Integer> values) {

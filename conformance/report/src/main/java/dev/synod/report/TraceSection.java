@@ -153,6 +153,7 @@ final class TraceSection implements AutoCloseable {
             if (header.source().get("failure") instanceof Value.Str failure) {
                 node.put("reported", failure.value());
             }
+            addSimulation(id, node, header);
             try {
                 node.put("module", page.modules().add(algorithm == null && options.module() != null ? options.module()
                         : folders(file).moduleFor(header), library));
@@ -189,6 +190,22 @@ final class TraceSection implements AutoCloseable {
         }
         page.data().withArray("traces").add(node);
         return id;
+    }
+
+    /** Adds the record of a simulated run, or why it cannot be drawn. The verdict does not depend on it. */
+    private void addSimulation(String id, ObjectNode trace, TraceHeader header) {
+        Value record = header.source().get(SimulationRecord.KEY);
+        if (record == null) {
+            return;
+        }
+        try {
+            long rows = trace.path("rows").asLong();
+            JsonNode checked = SimulationRecord.read(record, rows == 0 ? 0 : options.first() - 1 + rows);
+            page.parts().put("trace." + id + ".simulation", Compressed.of(checked));
+            trace.put("simulated", true);
+        } catch (SimulationRecord.MalformedException e) {
+            trace.put("simulationError", e.getMessage());
+        }
     }
 
     /** Returns the command that validates a trace as the report did. */
@@ -230,6 +247,7 @@ final class TraceSection implements AutoCloseable {
         header.hidden().forEach(node.putArray("hidden")::add);
         ObjectNode source = node.putObject("source");
         header.source().forEach((k, v) -> source.put(k, v.toString()));
+        source.remove(SimulationRecord.KEY);
     }
 
     /** Finds the actions by which the environment makes a node forget, if the machine is available. */

@@ -64,14 +64,15 @@ final class CodeRun {
         return new TraceRun(code, tree, node);
     }
 
-    /** Returns the step of the code that has the event's node, action, arguments and state. */
+    /** Returns the step of the code that has the event's node, action, arguments, state and messages. */
     private Optional<Move> step(Position from, TraceEvent event) {
         try {
             DecodedEvent decoded = reader.read(event, 0, from.state());
             State logged = reader.given(from.state(), event, decoded.node(), 0);
             // Equal messages of different senders make equal events, so one that has not arrived yet comes first.
             return Stream.of(false, true).flatMap(again -> code.moves(from, event.action(), decoded.args(), again).moves().stream())
-                    .filter(move -> move.isStep() && move.node().equals(event.node()) && agrees(move.to().state(), logged)).findFirst();
+                    .filter(move -> move.isStep() && move.node().equals(event.node()) && agrees(move.to().state(), logged))
+                    .filter(move -> reader.sends().mismatch(event, decoded.node(), from.state(), move.to().state()) == null).findFirst();
         } catch (TraceFormatException | SpecException | EvalException e) {
             return Optional.empty();
         }

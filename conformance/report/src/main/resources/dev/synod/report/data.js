@@ -50,7 +50,7 @@ class Events {
   }
 
   static at(events, i) {
-    return { args: events.args[i], state: events.state[i], clock: events.clock[i], line: events.line[i] };
+    return { args: events.args[i], state: events.state[i], clock: events.clock[i], line: events.line[i], sent: events.sent ? events.sent[i] : [] };
   }
 
   node(row) {

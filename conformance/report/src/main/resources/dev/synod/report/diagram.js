@@ -15,6 +15,8 @@ const STRETCH = 256;
 const LONG = 16 * STRETCH;
 /** So many lines are drawn that have neither end in view. */
 const PASSING = 60;
+/** An arrow over more rows runs between two lanes, without a search for a straighter route. */
+const LONGEST_BENT = 60;
 
 /** The messages of a trace, found by the rows that they cross. */
 class Arrows {
@@ -83,11 +85,12 @@ function foldedView(view, slots) {
   const slotOf = new Map(slots.flatMap((slot, i) => slot.folded ? [] : [[slot.first, i]]));
   const mapped = (values) => slots.map((slot) => values[slot.first]);
   const those = (test) => new Set([...slotOf].filter(([row]) => test(row)).map(([, i]) => i));
-  const shown = { nodes: index.nodes, node: mapped(index.node), action: mapped(index.action), arrival: mapped(index.arrival), from: [], unheard: [] };
+  const shown = { nodes: index.nodes, node: mapped(index.node), action: mapped(index.action), arrival: mapped(index.arrival), from: [], unheard: [],
+    mark: index.mark && mapped(index.mark), struck: index.struck && mapped(index.struck) };
   const messages = [...slotOf].flatMap(([row, i]) => (view.arrows.outOf.get(row) || []).filter((a) => slotOf.has(a.to)).map((a) => [i, slotOf.get(a.to)]));
   return { ...view, events: { index: shown, size: slots.length }, arrows: new Arrows(shown, slots.length, messages), overlay: null,
     bad: slotOf.get(view.bad) ?? null, forbidden: those((row) => isBad(view, row)), used: those((row) => view.used && view.used.has(row)),
-    lookedAt: slots.filter((slot) => slot.first < view.lookedAt).length, roomy: true,
+    lookedAt: slots.filter((slot) => slot.first < view.lookedAt).length,
     unplaced: new Set(slots.flatMap((slot, i) => slot.folded || view.unplaced && view.unplaced.has(slot.first) ? [i] : [])),
     nameOf: view.nameOf && ((i) => view.nameOf(slots[i].first)) };
 }
@@ -118,15 +121,6 @@ function messageLabels(view, ways, marks, height) {
   });
 }
 
-/** The corners of an arrow. It bends around an event in its way, which would otherwise seem to pass the message on. */
-function around([x1, y1], [x2, y2], marks) {
-  const length = Math.hypot(x2 - x1, y2 - y1);
-  const [normalX, normalY] = [(y2 - y1) / length, (x1 - x2) / length];
-  const hit = marks.find(([x, y]) => y > y1 && y < y2 && Math.abs((x - x1) * normalX + (y - y1) * normalY) < 7);
-  const up = normalY > 0 ? -16 : 16;
-  return hit ? [[x1, y1], [hit[0] + normalX * up, hit[1] + normalY * up], [x2, y2]] : [[x1, y1], [x2, y2]];
-}
-
 /** The drawing of some rows; y is 0 at the first of them. The same for the screen and for pictures to be saved. */
 function drawing(view, first, last, selected) {
   const { events, arrows, crashes, bad, lookedAt } = view;
@@ -139,6 +133,10 @@ function drawing(view, first, last, selected) {
   const x = (row) => across(index.node[row]);
   const height = topOf(last + 1) - topOf(first);
   const items = [];
+  for (let row = first; index.struck && row <= last; row++) {
+    items.push(...index.struck[row].map(({ lane, kind }) => h("rect", { key: "f" + row + "-" + lane, class: "outage " + kind,
+      x: across(lane) - 9, width: 18, y: topOf(row) - topOf(first), height: topOf(row + 1) - topOf(row) })));
+  }
   index.nodes.forEach((name, lane) => items.push(h("line", { key: "lane" + lane, class: "lane", x1: across(lane), x2: across(lane),
     y1: 0, y2: height })));
   if (lookedAt < events.size && last >= lookedAt) {
@@ -148,23 +146,22 @@ function drawing(view, first, last, selected) {
   const ordered = arrows.crossing(first, last).map((a) => [a, a.from === selected || a.to === selected]);
   ordered.sort((a, b) => a[1] - b[1]);
   const ways = [];
-  const marks = Array.from({ length: last - first + 1 }, (_, i) => first + i).filter((row) => !view.unplaced || !view.unplaced.has(row))
-    .map((row) => [x(row), y(row)]);
+  const marksOf = (from, to) => Array.from({ length: to - from + 1 }, (_, i) => from + i)
+    .filter((row) => !view.unplaced || !view.unplaced.has(row)).map((row) => [x(row), y(row)]);
+  const marks = marksOf(first, last);
   for (const [a, hot] of ordered) {
-    const isLoop = index.node[a.from] === index.node[a.to];
-    if (isLoop && !view.roomy) {
+    if (a.from === a.to) {
       continue;
     }
-    const [start, end] = [[x(a.from), y(a.from)], [x(a.to), y(a.to)]];
-    // A message of a node to itself leaves the node's line and returns.
-    const points = isLoop ? [start, [start[0] + 13, start[1] + 9], [end[0] + 13, end[1] - 9], end]
-      : view.roomy ? around(start, end, marks) : [start, end];
+    // The events outside the view count too, so that an arrow keeps its shape while the reader scrolls.
+    const points = arrowRoute([x(a.from), y(a.from)], [x(a.to), y(a.to)],
+      { marks: a.to - a.from > LONGEST_BENT ? null : marksOf(a.from + 1, a.to - 1), lane: across(1) - across(0), track: a.to });
     const [[x1, y1], [x2, y2]] = points.slice(-2);
     ways.unshift({ arrow: a, points });
     const length = Math.hypot(x2 - x1, y2 - y1);
     const ux = (x2 - x1) / length, uy = (y2 - y1) / length;
     const tip = [x2 - ux * 6, y2 - uy * 6];
-    const name = classes("message", a.arrival === 1 && "late", a.arrival === 2 && "again", hot && "hot", used.has(a.to) && "used",
+    const name = classes("message", a.arrival === 1 && "late", a.arrival === 2 && "again", a.arrival === 3 && "dropped", hot && "hot", used.has(a.to) && "used",
       a.to >= lookedAt && "beyond", a.to === bad && "bad");
     items.push(h("g", { key: "m" + a.from + "-" + a.to, class: name },
       [...points.slice(1, -1), tip].map((to, i) => h("line", { x1: points[i][0], y1: points[i][1], x2: to[0], y2: to[1] })),
@@ -182,6 +179,9 @@ function drawing(view, first, last, selected) {
     if (view.unplaced && view.unplaced.has(row)) {
       // An initial state or a fault of the network is no event of a node.
       continue;
+    } else if (index.mark && index.mark[row]) {
+      items.push(unloggedMark(index.mark[row], cx, cy));
+      continue;
     } else if (crashes.has(index.action[row])) {
       items.push(h("path", { key: "e" + row, class: "crash", d: "M" + (cx - 6) + " " + (cy - 6) + "l12 12m0 -12l-12 12" }));
       continue;
@@ -196,6 +196,12 @@ function drawing(view, first, last, selected) {
     items.push(...messageLabels(view, ways, marks, height));
   }
   return view.overlay ? [...items, view.overlay(y)] : items;
+}
+
+/** The mark of what the simulator saw between the logged events: a cross for a message that was not delivered, or else a ring. */
+function unloggedMark(kind, cx, cy) {
+  return kind === "drop" ? h("path", { key: "d" + cy, class: "drop", d: "M" + (cx - 4) + " " + (cy - 4) + "l8 8m0 -8l-8 8" })
+    : h("circle", { key: "o" + cy, class: "unlogged " + kind, cx, cy, r: 3.5 });
 }
 
 function fixed(n) {
@@ -229,7 +235,7 @@ function Diagram({ view, selected, onSelect, hits, shows, unfolded }) {
   const lineAt = (y) => slots ? tops.findLastIndex((each) => each <= y) : Math.floor(y / ROW);
   const lines = slots ? slots.length : events.size;
   const lineOf = (row) => slots ? slots.findIndex((slot) => slot.last >= row) : row;
-  const whole = { ...view, width, topOf, laneX: (i) => MARGIN + (i + 0.5) * lane, nameOf: (row) => messageName(events, row) };
+  const whole = { ...view, width, topOf, laneX: (i) => MARGIN + (i + 0.5) * lane, nameOf: view.nameOf || ((row) => messageName(events, row)) };
 
   useLayoutEffect(() => setChoice(null), [unfolded]);
 
@@ -252,8 +258,8 @@ function Diagram({ view, selected, onSelect, hits, shows, unfolded }) {
     const y = topOf(line);
     const element = box.current;
     const visible = element.clientHeight - (isFolded ? topOf(line + 1) - y : ROW);
-    if (y < element.scrollTop + ROW) {
-      element.scrollTop = y - visible / 3;
+    if (y < element.scrollTop + ROW || row === view.opening) {
+      element.scrollTop = y - visible / (row === view.opening ? 6 : 3);
     } else if (y > element.scrollTop + visible - (isFolded ? 0 : 2 * ROW)) {
       // What explains a failure comes before it.
       element.scrollTop = y - (isFolded ? visible : visible * 2 / 3);
@@ -272,13 +278,13 @@ function Diagram({ view, selected, onSelect, hits, shows, unfolded }) {
     rows.push(slots && slots[line].folded
       ? h("div", { key: "fold" + row, class: "fold", role: "option", "aria-selected": false, style: place, onClick: () => setChoice({ folded: false, row }) },
         h("span", { class: "n", style: { width: MARGIN + "px" } }, "\u22ee"),
-        h("span", { class: "what", style: { left: width + 8 + "px" } }, "show " + plural(slots[line].last - row + 1, "other event")))
-      : h(EventRow, { key: row, view, row, width, place, why: isFolded && whyLines(row).join(" \n"), selected: row === selected, hit: hits && hits.has(row),
+        h("span", { class: "what", style: { left: width + 8 + "px" } }, "show " + plural(slots[line].last - row + 1, view.Row ? "other line" : "other event")))
+      : h(view.Row || EventRow, { key: row, view, row, width, place, why: isFolded && whyLines(row).join(" \n"), selected: row === selected, hit: hits && hits.has(row),
         dim: shows && !shows(row), onSelect }));
   }
   return h("div", { class: classes("diagram", isFolded && "causal") },
     h("div", { class: "lanes" },
-      h("span", { class: "n", "aria-hidden": "true", style: { width: MARGIN + "px" } }, "event"),
+      h("span", { class: "n", "aria-hidden": "true", style: { width: MARGIN + "px" } }, view.unit || "event"),
       index.nodes.map((n, i) => h("span", { key: n, "aria-hidden": "true", class: i === index.node[selected] ? "focus" : null, style: { width: lane + "px" }, title: n }, n)),
       story ? h("button", { type: "button", class: "quiet", name: "fold", onClick: () => setChoice({ folded: !isFolded, row: selected }) },
         isFolded ? "Show all events" : "Show only the cause") : null),
@@ -320,6 +326,10 @@ function Legend({ view }) {
     arrivals.has(2) ? sample("message again", arrow, "received again") : null,
     view.arrows.unheard.size > 0 ? sample("unheard", [h("line", { x1: 6, y1: 4, x2: 17, y2: 8 }), h("path", { d: "M15 5l6 6m0 -6l-6 6" })],
       "received by no event here") : null,
+    view.events.index.mark ? [sample("", unloggedMark("receipt", 15, 7), "send or receipt between logged events"),
+      sample("message dropped", [arrow[0], unloggedMark("drop", 28, 7)], "not delivered"),
+      sample("", h("rect", { class: "outage crash", x: 6, width: 18, height: 14 }), "down"),
+      sample("", h("rect", { class: "outage network", x: 6, width: 18, height: 14 }), "fault of its links")] : null,
     view.crashes.size > 0 ? sample("", [h("path", { class: "crash", d: "M10 2l10 10m0 -10l-10 10" })], "crash and restart") : null,
     view.bad === null ? null : sample("", [h("circle", { class: "ring", cx: 15, cy: 7, r: 6 }), h("circle", { class: "event bad", cx: 15, cy: 7, r: 3.5 })],
       view.badWords));

@@ -9,7 +9,7 @@ const PLAY_EVERY = 700;
 function useCursor(view, event, path) {
   const { events } = view;
   const within = useCallback((row) => Math.min(Math.max(row, 0), events.size - 1), [events]);
-  const [selected, setSelected] = useState(within(event !== null ? events.row(event) : view.bad !== null ? view.bad : 0));
+  const [selected, setSelected] = useState(within(event !== null ? events.row(event) : view.bad ?? view.firstSelected ?? 0));
   useEffect(() => {
     if (event !== null) {
       setSelected(within(events.row(event)));

@@ -58,13 +58,19 @@ async function openTrace(trace) {
   if (!opened.has(trace.id)) {
     const index = ordered(await part("trace." + trace.id + ".index"));
     const events = new Events(trace, index);
-    const arrows = new Arrows(index, events.size, await heardInRounds(events));
+    const arrows = new Arrows(index, events.size, index.further || await heardInRounds(events));
     const view = { trace, events, states: new States(trace), arrows,
       bad: trace.result.divergence || trace.result.violations ? rowOfResult(trace) : null,
       badWords: trace.result.divergence ? "not allowed by the specification" : "violates a property",
       crashes: new Set((trace.crashes || []).map((a) => index.actions.indexOf(a)).filter((i) => i >= 0)),
       lookedAt: trace.lookedAt };
-    opened.set(trace.id, { ...view, story: view.bad === null || trace.reordered ? null : storyOfTrace(view) });
+    view.story = view.bad === null || trace.reordered ? null : storyOfTrace(view);
+    if (trace.simulated) {
+      const report = { h, useState, Arrows, Diagram, Legend, MARGIN, brief, classes, naturally, plural, simulatedLines };
+      view.simulated = simulatedRun(view, await part("trace." + trace.id + ".simulation"), report);
+      view.firstSelected = view.simulated.firstSelected;
+    }
+    opened.set(trace.id, view);
   }
   return opened.get(trace.id);
 }
@@ -119,6 +125,8 @@ function TraceHead({ trace }) {
     ].filter(Boolean).map((fact, i) => [i > 0 ? " \u00b7 " : null, fact])),
     trace.expected ? h("p", { class: "about" }, trace.expected.about,
       trace.expected.difference ? h("strong", { class: "bad" }, " But " + trace.expected.difference + ".") : null) : null,
+    trace.simulationError ? h("p", { class: "note" }, "The messages, times and faults of the simulation are not drawn: "
+      + trace.simulationError + ". Run the test again for a new trace.") : null,
     trace.result.warnings.map((w) => h("p", { class: "note", key: w }, "Mind: " + w + ".")));
 }
 
@@ -148,7 +156,7 @@ function Verdict({ trace, view }) {
   } else if (trace.reported) {
     const [headline, ...details] = trace.reported.split("\n");
     return h("section", { class: "verdict bad" }, h("h2", null, "The run failed: " + headline),
-      details.length ? h("pre", { class: "scroll", tabIndex: 0 }, details.join("\n")) : null,
+      details.length ? h("pre", { class: classes("scroll", trace.simulated && "brief"), tabIndex: 0 }, details.join("\n")) : null,
       h("p", { class: "note" }, "This is what the run recorded. The specification allows each of its steps."));
   }
   return null;
@@ -410,8 +418,9 @@ function Steps({ view, event }) {
       view.bad === null ? null : h("button", { type: "button", onClick: () => select(view.bad) }, "Go to event " + events.number(view.bad))),
     h("div", { class: "columns" },
       h("div", { class: "left" },
-        h(Diagram, { view, selected, onSelect: select, hits: search.hits, shows, unfolded: search.hits !== null || only.node !== "" || only.action !== "" }),
-        h(Legend, { view }),
+        h(view.simulated ? view.simulated.Diagram : Diagram, { view, selected, onSelect: select, hits: search.hits, shows,
+          unfolded: search.hits !== null || only.node !== "" || only.action !== "" }),
+        view.simulated ? null : h(Legend, { view }),
         h("p", { class: "note keys" }, h("kbd", null, "\u2191"), h("kbd", null, "\u2193"), " event, ", h("kbd", null, "space"), " play, ", h("kbd", null, "\u2190"),
           h("kbd", null, "\u2192"), " at the same node, ", h("kbd", null, "["), h("kbd", null, "]"), " to the sender, the receiver",
           view.bad === null ? null : [", ", h("kbd", null, "d"), " the event that is not allowed"], ", ", h("kbd", null, "/"), " search, ",
@@ -501,6 +510,8 @@ function Inspector({ view, row, onSelect }) {
       h("p", { class: "event-text" }, h("strong", null, action), " ", h("code", null, pairs(shown.logged.args).map(([k, value]) => k + " = " + value).join(", "))),
       isBad ? h("p", { class: "stop" }, "Not allowed by the specification: ", trace.result.divergence.rule || h("code", null, attempt.reason)) : null,
       from >= 0 ? h("p", null, "Message from ", go(from), ["", ", overtaken by a later one", ", received again"][events.index.arrival[at]], ".") : null,
+      pairs(shown.logged.sent).map(([message, addressees]) => h("p", { class: "sent" }, addressees ? "Sent to " + addressees + ": " : "Sent: ",
+        h("code", null, message))),
       to.length ? h("p", null, "Heard of by ", to.slice(0, 5).map((a, i) => [i ? ", " : null, go(a.to)]), to.length > 5 ? " and " + (to.length - 5) + " more" : null, ".") : null,
       view.arrows.unheard.has(at) ? h("p", null, "What it sent is received by no event of this trace.") : null,
       state.length ? h("p", null, "Logged: ", state.map(([k, value], i) => [i ? ", " : null, h("code", null, k + " = " + value)])) : h("p", { class: "note" }, "It logged no change.")),
@@ -514,7 +525,7 @@ function Inspector({ view, row, onSelect }) {
 }
 
 /** On paper there is no scrolling: the events around the cursor are drawn at once. */
-function PrintedPicture({ view, selected }) {
+function PrintedPicture({ view: traceView, selected: selectedRow }) {
   const [printing, setPrinting] = useState(false);
   useEffect(() => {
     const before = () => setPrinting(true);
@@ -529,6 +540,8 @@ function PrintedPicture({ view, selected }) {
   if (!printing) {
     return null;
   }
+  const { view, lineOf } = traceView.simulated || { view: traceView, lineOf: (row) => row };
+  const selected = lineOf(selectedRow);
   const first = Math.max(0, selected - 24);
   const last = Math.min(view.events.size - 1, selected + 6);
   const left = lanesWidth(view.events.index.nodes.length);
@@ -537,7 +550,7 @@ function PrintedPicture({ view, selected }) {
   for (let row = first; row <= last; row++) {
     const logged = view.events.get(row);
     rows.push(h("text", { key: row, x: left + 8, y: (row - first) * ROW + ROW / 2 + 4 }, view.events.number(row) + "  " + view.events.action(row) + "  "
-      + (logged ? brief(view.events.action(row), view.events.node(row), logged.args) : "")));
+      + (view.textOf?.(row) || (logged ? brief(view.events.action(row), view.events.node(row), logged.args) : ""))));
   }
   return h("svg", { class: "spacetime printed", width: 700, height: height + 24 },
     view.events.index.nodes.map((n, lane) => h("text", { key: n, x: laneX(lane), y: 14, "text-anchor": "middle" }, n)),
