@@ -49,7 +49,7 @@ final class SimulationRecord {
         for (int i = 0; i < times.size(); i++) {
             time = atLeast(time, times.get(i), ".times[" + i + "]");
         }
-        atLeast(time, record.path("end"), ".end");
+        long end = atLeast(time, record.path("end"), ".end");
         for (String key : List.of("faultsEnd", "omitted")) {
             if (record.has(key)) {
                 atLeast(0, record.get(key), "." + key);
@@ -62,7 +62,7 @@ final class SimulationRecord {
         checkOrderOfArrivals(messages);
         JsonNode faults = array(record.path("faults"), ".faults");
         for (int i = 0; i < faults.size(); i++) {
-            checkFault(faults.get(i), ".faults[" + i + "]");
+            checkFault(faults.get(i), ".faults[" + i + "]", end);
         }
         return record;
     }
@@ -99,12 +99,13 @@ final class SimulationRecord {
         }
     }
 
-    private static void checkFault(JsonNode fault, String place) throws MalformedException {
+    private static void checkFault(JsonNode fault, String place, long end) throws MalformedException {
         require(fault.path("kind").isTextual(), place + ".kind", fault.path("kind"), "a string");
         names(fault.path("nodes"), place + ".nodes");
         long from = atLeast(0, fault.path("from"), place + ".from");
         if (fault.has("until")) {
-            atLeast(from, fault.get("until"), place + ".until");
+            // A run may end before a fault of its schedule begins.
+            atLeast(Math.min(from, end), fault.get("until"), place + ".until");
         }
     }
 

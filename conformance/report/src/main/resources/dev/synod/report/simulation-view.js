@@ -93,7 +93,8 @@ function simulatedRun(logged, record, kit) {
       h(kit.Legend, { view: onlyEvents ? logged : view }),
       h("label", null, h("input", { type: "checkbox", name: "only-events", checked: onlyEvents,
         onChange: () => setOnlyEvents(!onlyEvents) }), " Only the logged events"),
-      record.omitted ? h("p", { class: "note omitted" }, `The run is long, so the trace leaves out ${kit.plural(record.omitted, "message")}.`,
+      record.omitted ? h("p", { class: "note omitted" },
+        `The run is long, so the trace leaves out ${kit.plural(record.omitted, "message")}.`,
         record.messages.length > 0 && ` It has those sent from ${record.messages[0].sent} to ${record.messages.at(-1)?.sent} ms.`) : null);
   }
 

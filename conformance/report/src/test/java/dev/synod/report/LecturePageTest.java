@@ -27,7 +27,7 @@ import org.openqa.selenium.Keys;
 @Tag("sweep")
 class LecturePageTest {
     /** Goes through an exported lecture, and returns what a student could not read. */
-    private static final String UNREADABLE = Labels.COLLISIONS + """
+    private static final String UNREADABLE = Labels.COLLISIONS + Geometry.ARROWS + """
             return (async () => {
               const found = [];
               const { slides } = JSON.parse(document.getElementById('data').textContent);
@@ -53,6 +53,7 @@ class LecturePageTest {
                 const used = messages.filter((m) => m.state === 'used');
                 report(all('.slip.used').length < Math.min(2, used.length), 'a message that the step uses is missing');
                 collisions().forEach((what) => report(true, what));
+                report(arrows().some(({ touched }) => touched.length > 0), 'an arrow touches another event');
                 const labels = all('.history .label:not(.folded)');
                 const folded = all('.history .folded').reduce((sum, fold) => sum + Number(/\\d+/.exec(fold.textContent)), 0);
                 report(all('.history .event, .history .crash').length !== labels.length, 'an event has no label');

@@ -175,6 +175,7 @@ class ReportPageTest {
         assertThat(browser.text("#event-30")).contains("nextBal[p1] = 2");
         assertThat(browser.all(".message-name")).extracting(WebElement::getText).containsExactlyInAnyOrder("NextBallot", "BeginBallot");
         assertThat(Labels.collisions(browser)).isEmpty();
+        assertThat(Geometry.of(browser)).isEqualTo(new Geometry.Seen(2, 0, List.of()));
 
         browser.click(".fold");
         browser.until("the first events are shown", b -> !b.all("#event-0").isEmpty() && b.all(".fold").isEmpty());

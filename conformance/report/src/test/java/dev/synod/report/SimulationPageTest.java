@@ -30,7 +30,8 @@ class SimulationPageTest {
             {'from':'b','to':'a','text':'Grant[<b>]','sent':20,'sentAfter':2,'fate':'lost'},
             {'from':'b','to':'a','text':'Beat','sent':70,'sentAfter':2,'fate':'pending'}],
             'faults':[{'kind':'crash','nodes':['c'],'from':30,'until':40},
-            {'kind':'deaf','nodes':['c'],'from':60,'until':100}]}""";
+            {'kind':'deaf','nodes':['c'],'from':60,'until':100},
+            {'kind':'cut','nodes':['a','b'],'from':150,'until':100}]}""";
 
     @TempDir
     private static Path temp;
@@ -97,6 +98,15 @@ class SimulationPageTest {
         browser.click("[name=only-events]");
         browser.until("the messages are hidden", b -> b.all(".row").size() == 3);
         assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void aRestartInTheLastMillisecondEndsTheCrash() throws IOException {
+        open("""
+                {'nodes':['a','b'],'times':[10,20,90],'end':90,'messages':[],
+                'faults':[{'kind':'crash','nodes':['a'],'from':10,'until':90}]}""");
+        assertThat(lines()).containsExactly("10 ms at a: 1. Up", "10 ms: crash a until 90 ms", "20 ms at b: 2. Up",
+                "90 ms: restart a", "90 ms at a: 3. Up");
     }
 
     @Test
