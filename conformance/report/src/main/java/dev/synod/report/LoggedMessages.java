@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -147,13 +148,16 @@ final class LoggedMessages {
                 .filter(copy -> copy.isFor(event)).toList();
     }
 
-    /** Chooses among equal messages the oldest that is still in flight; none if its sender is uncertain. */
+    /**
+     * Chooses among equal messages the oldest that is still in flight, which explains the receipt without assuming a
+     * duplicate; none if its sender is uncertain.
+     */
     private static @Nullable Copy choose(List<Copy> candidates, @Nullable Copy hint) {
         if (hint != null && !hint.received) {
             return hint;
         }
-        List<Copy> possible = candidates.stream().filter(copy -> hint == null || copy.sender.equals(hint.sender))
-                .toList();
+        List<Copy> inFlight = preferring(candidates, copy -> !copy.received);
+        List<Copy> possible = preferring(inFlight, copy -> hint != null && copy.sender.equals(hint.sender));
         if (possible.isEmpty()) {
             return hint;
         } else if (possible.stream().map(copy -> copy.sender).distinct().count() > 1) {
@@ -161,6 +165,10 @@ final class LoggedMessages {
             return null;
         }
         return possible.stream().filter(copy -> !copy.received).findFirst().orElse(possible.get(possible.size() - 1));
+    }
+
+    private static List<Copy> preferring(List<Copy> all, Predicate<Copy> wanted) {
+        return all.stream().anyMatch(wanted) ? all.stream().filter(wanted).toList() : all;
     }
 
     private Arrival arrival(Copy copy, String receiver) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/** Reads the times, messages and faults of a simulated run from a trace's header, and checks what the page relies on. */
+/** Reads the times, messages and faults of a simulated run from a header, and checks what the page relies on. */
 @NullMarked
 final class SimulationRecord {
     /** The record's key in the header's {@code source}. */

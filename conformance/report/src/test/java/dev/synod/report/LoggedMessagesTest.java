@@ -45,7 +45,8 @@ class LoggedMessagesTest {
                         \\/ \\E m \\in [{"a", "b"} -> [v : 1..2]] : Take(m)
                 ====
                 """);
-        StringBuilder text = new StringBuilder("{'format':'synod-trace/1','spec':'Talk','constants':{},'observed':[]}\n");
+        StringBuilder text = new StringBuilder(
+                "{'format':'synod-trace/1','spec':'Talk','constants':{},'observed':[]}\n");
         for (int i = 0; i < events.length; i++) {
             text.append("{'n':").append(i + 1).append(',').append(events[i]).append("}\n");
         }
@@ -84,14 +85,24 @@ class LoggedMessagesTest {
 
     @Test
     void aMessageWithoutAnAddresseeIsNewToEachReader() throws IOException {
-        JsonNode index = index(send("a", "", "{'v':1}"), take("b", "{'v':1}"), take("c", "{'v':1}"), take("c", "{'v':1}"));
+        JsonNode index = index(send("a", "", "{'v':1}"), take("b", "{'v':1}"), take("c", "{'v':1}"),
+                take("c", "{'v':1}"));
         assertThat(index.get("from")).hasToString("[-1,0,0,0]");
         assertThat(index.get("arrival")).hasToString("[0,0,0,2]");
     }
 
     @Test
+    void aForwardedCopyIsNoDuplicate() throws IOException {
+        JsonNode index = index(send("a", "c", "{'v':1}"), take("c", "{'v':1}"), send("b", "c", "{'v':1}"),
+                take("c", "{'v':1}"));
+        assertThat(index.get("from")).hasToString("[-1,0,-1,2]");
+        assertThat(index.get("arrival")).hasToString("[0,0,0,0]");
+    }
+
+    @Test
     void aRoundHasAnArrowFromEachSender() throws IOException {
-        JsonNode index = index(send("a", "a", "{'v':1}"), send("b", "a", "{'v':1}"), take("a", "{'a':{'v':1},'b':{'v':1}}"));
+        JsonNode index = index(send("a", "a", "{'v':1}"), send("b", "a", "{'v':1}"),
+                take("a", "{'a':{'v':1},'b':{'v':1}}"));
         assertThat(index.get("from")).hasToString("[-1,-1,0]");
         assertThat(index.get("further")).hasToString("[[1,2]]");
     }

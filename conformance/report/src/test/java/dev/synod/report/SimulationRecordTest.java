@@ -25,7 +25,8 @@ class SimulationRecordTest {
         String header = """
                 {"format":"synod-trace/1","spec":"S","constants":{},"observed":[],"source":{"simulation":%s}}
                 """.formatted(record);
-        try (TraceSource trace = TraceReader.of(new ByteArrayInputStream(header.getBytes(StandardCharsets.UTF_8)), "t")) {
+        byte[] bytes = header.getBytes(StandardCharsets.UTF_8);
+        try (TraceSource trace = TraceReader.of(new ByteArrayInputStream(bytes), "t")) {
             return SimulationRecord.read(trace.header().source().get(SimulationRecord.KEY), 2);
         }
     }
