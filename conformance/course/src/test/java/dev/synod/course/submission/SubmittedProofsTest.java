@@ -310,6 +310,18 @@ class SubmittedProofsTest {
         assertThatThrownBy(() -> proved(own)).hasMessageContaining("must extend the given module that defines Spec");
     }
 
+    /** A keyword may follow a binary numeral without a space, where a search of the text does not find it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"INSTANCE", "LOCAL INSTANCE", "One == \\b1INSTANCE"})
+    void anInstanceOfTheGivenModuleIsRefused(String keyword) throws IOException {
+        Path own = module("TLAPS, Integers", keyword + " Claims WITH x <- 0, y <- 0\n"
+                + "THEOREM Spec => []Small\n<1>1. Small BY DEF Small\n<1> QED BY <1>1, PTL");
+
+        assertThatThrownBy(() -> proved(own)).hasMessageContaining("Own_proof.tla:3 has an instance");
+        assertThatThrownBy(() -> SubmittedProofs.whole(own, "Own_proof", Duration.ofSeconds(2)))
+                .hasMessageContaining("Own_proof.tla:3 has an instance");
+    }
+
     @Test
     void anInvariantOfAnotherSpecificationProvesNothing() {
         assertThatThrownBy(() -> proved("Still == Init /\\ [][UNCHANGED vars]_vars\nInvariant == Rises /\\ Sums /\\ Small\n"
