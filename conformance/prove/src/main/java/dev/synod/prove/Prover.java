@@ -400,7 +400,11 @@ public final class Prover {
             if (!lemmas.isProved()) {
                 return new Suggestion(List.of(), 0, 0, List.of(), Optional.empty());
             }
-            return new Suggesting(specification, module, library, limit, why, conjectures).suggest(invariant, without);
+            Suggestion found = new Suggesting(specification, module, library, limit, why, conjectures).suggest(invariant, without);
+            // The induction reads every Invariant => Conjunct' as a hint, and so proves none that is a claim.
+            Stream<String> steps = new TheoremMethods(specification.resolved(), invariant).aboutSteps().stream().map(ProofModule::name);
+            return new Suggestion(found.conjuncts(), found.candidates(), found.reached(), found.invariant(), found.open(),
+                    found.proved(), Stream.concat(found.unchecked().stream(), steps).distinct().toList());
         } catch (UntranslatableException e) {
             throw untranslatable(module, e);
         }

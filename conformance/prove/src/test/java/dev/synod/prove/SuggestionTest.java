@@ -112,6 +112,23 @@ class SuggestionTest {
 
     @Test
     @Tag("sweep")
+    void leavesAClaimThatLooksLikeAHintUnchecked() throws IOException {
+        Suggestion found = suggest(module("M", """
+                VARIABLE x
+                Zero == x = 0
+                Invariant == Zero /\\ TRUE
+                THEOREM x = 0 /\\ [][x' = x]_x => []Zero
+                LEMMA Hint == Invariant => Zero' BY Zero
+                THEOREM Claim == Invariant => Zero' BY Zero
+                LEMMA Bare == Invariant => Zero'
+                LEMMA Bullet == (/\\ Invariant) => Zero' BY Zero
+                """));
+
+        assertThat(found.unchecked()).containsExactly("Claim", "Bare", "Bullet");
+    }
+
+    @Test
+    @Tag("sweep")
     void takesNoSpecificationFromATheoremOfAnotherForm() throws IOException {
         List<String> conjectures = new ArrayList<>();
         Suggestion found = new Prover().suggest(module("M", """

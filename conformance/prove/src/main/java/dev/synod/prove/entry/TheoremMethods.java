@@ -48,6 +48,12 @@ public record TheoremMethods(ResolvedSpec spec, String invariant) {
         return written().stream().filter(step -> GivenLemmas.statement(step).level() != Level.CONSTANT).toList();
     }
 
+    /** Returns the module's own theorems about steps. Those that only look like hints are among them. */
+    public List<Step> aboutSteps() {
+        return own().filter(step -> step.claim() instanceof Step.Assert && meant(step) != ProofMethod.HINT)
+                .filter(step -> GivenLemmas.statement(step).level() == Level.ACTION).toList();
+    }
+
     /** Returns whether a written proof follows a statement, and so may be the reason for it. */
     boolean precedesWritten(Step step) {
         List<Step> statements = spec.statements();
