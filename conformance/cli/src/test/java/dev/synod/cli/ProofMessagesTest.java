@@ -84,6 +84,28 @@ class ProofMessagesTest {
     }
 
     @Test
+    void anOpenGoalWithAVisibleChoiceIsPrintedAsALemma() throws IOException {
+        String report = prove("""
+                EXTENDS Integers VARIABLE x
+                Root(n) == CHOOSE r \\in Nat : r * r <= n /\\ n < (r + 1) * (r + 1)
+                Spec == x = 0 /\\ [][x' = x + 1]_x
+                Invariant == x \\in Nat
+                Fermat == \\A a, b \\in Nat \\ {0} : a * a * a + b * b * b # Root(x) * Root(x) * Root(x)
+                THEOREM Spec => []Fermat""", 3);
+
+        assertThat(report).contains("nothing to choose", "HIDE DEF", "LEMMA ImpliesFermat");
+    }
+
+    @Test
+    void aSuccessCountsTheLemmasThatItUses() throws IOException {
+        String units = "LEMMA One == 1 = 1 OBVIOUS LEMMA Two == 2 = 2 BY One THEOREM Three == 3 = 3 BY Two\n";
+
+        assertThat(prove(units, 0)).contains("Three is proved", "Lemmas that are proved and used: 2")
+                .doesNotContain("One", "Two");
+        assertThat(prove(units + "THEOREM Open == 4 = 4", 3)).contains("One is proved", "Two is proved");
+    }
+
+    @Test
     void anOpenCountIsPrintedAsALemma() throws IOException {
         assertThat(prove("""
                 EXTENDS Naturals, FiniteSets CONSTANTS N, K VARIABLE c

@@ -160,7 +160,7 @@ final class InductionRun {
     }
 
     private static boolean isDoubt(Judgement obligation) {
-        return obligation.status() == Status.MIXED_TYPES || obligation.status() == Status.MAYBE_NO_CHOICE;
+        return obligation.status() == Status.MIXED_TYPES || obligation.mayLackAChoice();
     }
 
     /** Returns the limitation of the sorted encoding that alone is in the way, if the kernel should take over. */
@@ -170,7 +170,7 @@ final class InductionRun {
                 .anyMatch(one -> !one.isProved() && !one.isUndecided() && !isDoubt(one));
         if (doubts.isEmpty() || othersFail) {
             return Optional.empty();
-        } else if (doubts.stream().anyMatch(one -> one.status() == Status.MAYBE_NO_CHOICE)) {
+        } else if (doubts.stream().anyMatch(Judgement::mayLackAChoice)) {
             // The sorted encoding unfolds even what the author has hidden, and has described by lemmas instead.
             return kernel.hidesAChoice() ? Optional.of("a hidden definition has a CHOOSE") : Optional.empty();
         }

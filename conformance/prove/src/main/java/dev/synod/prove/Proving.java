@@ -379,6 +379,8 @@ final class Proving implements AutoCloseable {
         }
         if (status == Status.UNDECIDED && (against.isPresent() || !worlds.unspoken().isEmpty())) {
             status = Status.UNCONFIRMED;
+        } else if (status == Status.MAYBE_NO_CHOICE && isGoal) {
+            status = Status.UNDECIDED_WITH_CHOICE;
         }
         return new Judgement(obligation.name(), obligation.step(), obligation.goal(), property, refuted ? Status.REFUTED : status, reason,
                 against);

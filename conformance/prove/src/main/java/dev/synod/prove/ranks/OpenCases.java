@@ -56,7 +56,7 @@ public final class OpenCases {
         if (obligations.stream().anyMatch(Judgement::isRefuted)) {
             return List.of();
         }
-        List<String> lemmas = obligations.stream().filter(Judgement::isGivenUp).flatMap(this::lemmas).distinct()
+        List<String> lemmas = obligations.stream().filter(Judgement::needsALemma).flatMap(this::lemmas).distinct()
                 .limit(MOST).toList();
         String advice = ADVICE
                 + (TemporalTheorems.areAlone(module.resolved()) ? "the theorem:" : "a theorem Spec => []P:");

@@ -32,6 +32,8 @@ public record Judgement(String name, String step, String goal, boolean property,
         MAYBE_INFINITE,
         /** It needs something for a CHOOSE to choose. */
         MAYBE_NO_CHOICE,
+        /** Likewise, and its formula is not proved either. */
+        UNDECIDED_WITH_CHOICE,
         /** The sorted encoding cannot tell which of several types a value has. */
         MIXED_TYPES,
         /** It is open for any other reason. */
@@ -79,6 +81,16 @@ public record Judgement(String name, String step, String goal, boolean property,
     /** Returns whether the solver or the kernel has given up on it. */
     public boolean isGivenUp() {
         return isUndecided() || status == Status.UNCONFIRMED;
+    }
+
+    /** Returns whether a CHOOSE in it may have nothing to choose. */
+    public boolean mayLackAChoice() {
+        return status == Status.MAYBE_NO_CHOICE || status == Status.UNDECIDED_WITH_CHOICE;
+    }
+
+    /** Returns whether its formula is open, and not only the definedness of that. A lemma may then supply the proof. */
+    public boolean needsALemma() {
+        return isGivenUp() || status == Status.UNDECIDED_WITH_CHOICE;
     }
 
     /** Returns whether its counterexample shows a violation in a reachable state. */
