@@ -51,7 +51,7 @@ public record SentMessage(List<Value> to, Value message) {
             }
             List<Value> addressees = to == null || to == Value.NULL ? List.of() : addressees(to);
             if (addressees.isEmpty() && to != null && to != Value.NULL) {
-                throw new IllegalArgumentException("a message to nobody in \"sent\"");
+                throw new IllegalArgumentException("a message without a receiver in \"sent\"");
             }
             messages.add(new SentMessage(addressees, message));
         }
