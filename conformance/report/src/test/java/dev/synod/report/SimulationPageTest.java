@@ -101,6 +101,18 @@ class SimulationPageTest {
     }
 
     @Test
+    void theSavedAndThePrintedPictureHaveTheMessages() throws IOException {
+        open(RUN);
+        browser.click(".save button");
+        Path picture = temp.resolve("stall-1-3.svg");
+        browser.until("the picture is saved", b -> picture.toFile().length() > 0);
+        assertThat(picture).content().contains("receives  Ask[1]", "crash  c until 40 ms", "outage crash");
+        browser.run("window.dispatchEvent(new Event('beforeprint'))");
+        browser.until("the messages around event 2 are printed", b -> b.all(".printed .message").size() == 4);
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
     void aRestartInTheLastMillisecondEndsTheCrash() throws IOException {
         open("""
                 {'nodes':['a','b'],'times':[10,20,90],'end':90,'messages':[],
