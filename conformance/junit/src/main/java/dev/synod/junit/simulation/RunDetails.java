@@ -97,7 +97,9 @@ final class RunDetails {
         ObjectNode run = JsonNodeFactory.instance.objectNode();
         nodes.forEach(run.putArray("nodes")::add);
         times.forEach(run.putArray("times")::add);
-        run.put("end", end);
+        // In virtual time the last task may come before the end of the schedule.
+        long until = Math.max(end, schedule.end());
+        run.put("end", until);
         schedule.healthy().ifPresent(healthy -> run.put("faultsEnd", healthy.time()));
 
         long faultsEnd = schedule.healthy().map(Event::time).orElse(Long.MAX_VALUE);
@@ -112,12 +114,13 @@ final class RunDetails {
         LinkFaults links = new LinkFaults(schedule, false);
         for (Event event : schedule.events()) {
             LastingEvent lasting = event.lasting();
-            if (event.kind() == Kind.CRASH || event.kind() == Kind.PARTITION && lasting != LastingEvent.HEALTHY) {
+            boolean isFault = event.kind() == Kind.CRASH || event.kind() == Kind.PARTITION;
+            if (isFault && lasting != LastingEvent.HEALTHY && event.time() <= until) {
                 boolean isForEver = event.kind() == Kind.CRASH && !restarts;
                 ObjectNode fault = faults.addObject();
                 fault.put("kind", lasting == null ? event.kind().name().toLowerCase(Locale.ROOT) : lasting.word());
                 event.names().forEach(fault.putArray("nodes")::add);
-                fault.put("from", event.time()).put("until", isForEver ? end : Math.min(end, links.endOf(event)));
+                fault.put("from", event.time()).put("until", isForEver ? until : Math.min(until, links.endOf(event)));
             }
         }
         return run;
