@@ -82,12 +82,16 @@ final class SendFaults {
         return List.of(delay);
     }
 
-    /** Counts a send of a node, and returns the crash that follows it. */
-    Optional<Event> crashAfter(String node, long time) {
+    /**
+     * Counts a send of a node, and returns the crash that follows it.
+     *
+     * @param isSpared whether no crash is drawn. The send still counts, as it does when the run is repeated
+     */
+    Optional<Event> crashAfter(String node, long time, boolean isSpared) {
         Sends sends = new Sends(List.of(node), time);
         int number = counts.merge(sends, 1, Integer::sum);
         Optional<Event> crash = given(sends, number).stream().findFirst()
-                .or(() -> random.afterSend(node, time).map(drawn -> drawn.forSend(number)));
+                .or(() -> isSpared ? Optional.empty() : random.afterSend(node, time).map(drawn -> drawn.forSend(number)));
         crash.ifPresent(happened::add);
         return crash;
     }

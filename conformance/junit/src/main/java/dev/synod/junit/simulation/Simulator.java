@@ -349,7 +349,7 @@ final class Simulator<M> implements Environment<M> {
         } else if (details != null) {
             details.sent(from, to, message, now, false).ends(Fate.CUT);
         }
-        Event crash = mayCrash && !isIsolating() ? sendFaults.crashAfter(from, now).orElse(null) : null;
+        Event crash = mayCrash ? sendFaults.crashAfter(from, now, isIsolating()).orElse(null) : null;
         if (crash == null) {
             return OptionalLong.empty();
         }
