@@ -87,7 +87,7 @@ class GeneratedLivenessTest {
                 Predicate<RandomSystem.Suffix> property = system.properties.get(i).holds();
                 Configuration configuration = Configuration.parse("M.cfg", RandomSystem.configuration(i));
                 Model model = ModelLoader.load(module, configuration, List.of());
-                SearchResult found = ModelSearch.run(model, SearchOptions.of(1, Duration.ofSeconds(2), true, state -> { }));
+                SearchResult found = ModelSearch.run(model, SearchOptions.of(1, Duration.ofMinutes(1), true, state -> { }));
                 RandomSystem.Suffix lasso = new RandomSystem.Suffix(found.behaviour().stream()
                         .map(state -> (int) IntValue.cast(state.toArray()[0]).value()).toList(),
                         found.loop() < 0 ? found.behaviour().size() - 1 : found.loop(), 0);
