@@ -22,7 +22,9 @@ import dev.synod.explore.explorer.PlantedSends;
 import dev.synod.explore.oracle.OracleTest;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.SpecOutline;
+import dev.synod.replay.engine.explanation.Explainer;
 import dev.synod.replay.result.Attempt;
+import dev.synod.replay.result.Divergence;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
 import dev.synod.replay.result.Verdict;
@@ -357,19 +359,31 @@ class EveryAlgorithmTest {
                 return results.get(0).verdict() instanceof Verdict.Diverged;
             }).findFirst();
             assertThat(wrong).as(mutant.name()).isPresent();
-            assertTheCauseComesFirst(mutant, results.get(0));
+            Divergence divergence = ((Verdict.Diverged) results.get(0).verdict()).divergence();
+            if (divergence.closest().conjunct().equals(Explainer.MESSAGES)) {
+                // A wrong message shows before the guard or effect that the mutant names, which must then show without it.
+                assertTheCauseComesFirst(mutant, Explainer.MESSAGES, results.get(0));
+                ReplayResult unchecked = logs.withoutMessages(wrong.get());
+                if (unchecked.verdict() instanceof Verdict.Diverged) {
+                    assertTheCauseComesFirst(mutant, mutant.expected(), unchecked);
+                } else {
+                    assertThat(divergence.event().action()).as(mutant.name()).isEqualTo(mutant.action());
+                }
+            } else {
+                assertTheCauseComesFirst(mutant, mutant.expected(), results.get(0));
+            }
             assertThat(logs.merged(wrong.get()).verdict()).as(mutant.name()).isNotInstanceOf(Verdict.Ok.class);
         }
     }
 
     /** The first 15 lines name what the mutant breaks and give the whole reason, in at most 160 characters each. */
-    private static void assertTheCauseComesFirst(Mutant mutant, ReplayResult result) {
+    private static void assertTheCauseComesFirst(Mutant mutant, String expected, ReplayResult result) {
         Attempt closest = ((Verdict.Diverged) result.verdict()).divergence().closest();
         // The length of a path depends on the checkout.
         List<String> first = TraceText.of(result, "").stream().limit(15)
                 .map(line -> line.replace(closest.location().file().getParent().toString(), "")).toList();
         assertThat(first).as(mutant.name()).allMatch(line -> line.length() <= 160);
-        assertThat(String.join("\n", first)).as(mutant.name()).containsIgnoringWhitespaces(mutant.expected(), closest.reason());
+        assertThat(String.join("\n", first)).as(mutant.name()).containsIgnoringWhitespaces(expected, closest.reason());
         assertThat(closest.reason()).as("%s has a value that is cut off", mutant.name()).doesNotContain(" characters)");
     }
 

@@ -7,13 +7,17 @@ import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.trace.SplitWriter;
 import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceHeader;
+import dev.synod.trace.reader.ForwardingTrace;
 import dev.synod.trace.reader.TraceReader;
+import dev.synod.trace.reader.TraceSource;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -41,6 +45,18 @@ record SplitLogs(Replayer replayer, Path folder) {
     ReplayResult whole(byte[] trace) {
         try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(trace), "trace")) {
             return replayer.replay(reader);
+        }
+    }
+
+    /** What the replay says of the trace in one piece, if its messages are not checked. */
+    ReplayResult withoutMessages(byte[] trace) {
+        try (TraceSource unchecked = new ForwardingTrace(TraceReader.of(new ByteArrayInputStream(trace), "trace")) {
+            @Override
+            public TraceHeader header() {
+                return super.header().withNetworks(List.of());
+            }
+        }) {
+            return replayer.replay(unchecked);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.synod.explore.oracle;
 import dev.synod.replay.convert.SpecTrace;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
+import dev.synod.trace.TraceNetwork;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -48,6 +49,20 @@ enum Mutation {
 
     /** The mutations with which TLC may end in an error. */
     static final Set<Mutation> BREAKING = Set.of(TYPE_BROKEN);
+
+    /** The runtime's network is the one variable that is left, so a variable that is no longer observed must be excluded. */
+    private static TraceNetwork without(TraceNetwork network, String variable) {
+        if (network.expression().isPresent()) {
+            return network;
+        }
+        List<String> excluded = new ArrayList<>(network.excluded());
+        excluded.add(variable);
+        TraceNetwork rest = network.drops() ? TraceNetwork.allBut(excluded).withDrops() : TraceNetwork.allBut(excluded);
+        rest = network.depth().isPresent() ? rest.withDepth(network.depth().getAsInt()) : rest;
+        rest = network.addressee().map(rest::withAddressee).orElse(rest);
+        rest = network.kind().map(rest::withKind).orElse(rest);
+        return network.view().map(rest::withView).orElse(rest);
+    }
 
     /** The trace, changed at random; perhaps unchanged, where there is nothing to change. */
     SpecTrace apply(SpecTrace trace, SplittableRandom random) {
@@ -164,7 +179,8 @@ enum Mutation {
                     String variable = pick(header.observed(), random);
                     List<String> observed = new ArrayList<>(header.observed());
                     observed.remove(variable);
-                    header = header.withObserved(observed);
+                    header = header.withObserved(observed)
+                            .withNetworks(header.networks().stream().map(network -> without(network, variable)).toList());
                     events.replaceAll(x -> {
                         Map<String, Value> state = new LinkedHashMap<>(x.state());
                         state.remove(variable);

@@ -54,7 +54,7 @@ final class SendsText {
         LoadedSpecification specification = load.apply(header);
         SendCheck check = new SendCheck(specification, header);
         for (SpecTrace trace : checked) {
-            if (!trace.header().networks().equals(header.networks())
+            if (!settings(trace.header()).equals(settings(header))
                     || !new SendCheck(specification, trace.header()).expressions().equals(check.expressions())) {
                 throw new SpecException(trace.name() + ": the network differs from that of " + checked.get(0).name()
                         + ". One module holds only traces with the same network");
@@ -64,6 +64,12 @@ final class SendsText {
         (initial.isEmpty() ? specification.initial() : initial).stream().limit(1).forEach(check::begin);
         notes.addAll(check.notes());
         return new SendsText(check.networks(), notes);
+    }
+
+    /** Returns how the networks are read. Excluded variables matter only through the one that is left. */
+    private static List<List<?>> settings(TraceHeader header) {
+        return header.networks().stream().<List<?>>map(network -> List.of(network.addressee(), network.depth(),
+                network.kind(), network.view(), network.drops())).toList();
     }
 
     /** Returns whether the module checks messages. */

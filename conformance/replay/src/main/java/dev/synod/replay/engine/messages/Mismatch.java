@@ -1,15 +1,18 @@
 package dev.synod.replay.engine.messages;
 
 import dev.synod.engine.model.Partial;
+import dev.synod.engine.model.ValueDifferences;
 import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
+import dev.synod.spec.difference.DifferenceText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +50,8 @@ public sealed interface Mismatch {
     /** Messages that only the specification sends, and messages that only the code sent. */
     final class Unpaired implements Mismatch {
         private static final int MOST_FIELDS = 3;
+        private static final int LONGEST_PAIR = 400;
+        private static final DifferenceText WORDS = new DifferenceText("in the specification", "in the code");
 
         private final List<Added> missing;
         private final List<Send> extra;
@@ -80,9 +85,14 @@ public sealed interface Mismatch {
                 return "the code sent " + sent + ", and the specification sends it" + closest.addressee();
             }
             List<String> fields = differingFields(sent.message(), closest.message());
-            return (fields.isEmpty() || fields.size() > MOST_FIELDS ? "" : String.join("; ", fields) + ": ")
-                    + "the code sent " + sent + ", and the specification sends " + closest
-                    + RecordRemedy.of(sent.message(), closest.message());
+            String remedy = RecordRemedy.of(sent.message(), closest.message());
+            String both = "the code sent " + sent + ", and the specification sends " + closest;
+            if (fields.isEmpty() || fields.size() > MOST_FIELDS) {
+                return both + remedy;
+            }
+            // Long messages would be cut off, and would only bury the fields in which they differ.
+            boolean areLong = both.length() > LONGEST_PAIR && closest.isAddressedLike(sent);
+            return String.join("; ", fields) + (areLong ? "" : ": " + both) + remedy;
         }
 
         /** The same message to another node is closest, and then the one with the fewest differing fields. */
@@ -113,7 +123,14 @@ public sealed interface Mismatch {
         }
 
         private static String difference(Value field, @Nullable Value sent, @Nullable Value expected) {
-            return (field instanceof Atom name ? "the field " + name.text() : "the element " + field) + " is "
+            String subject = field instanceof Atom name ? "the field " + name.text() : "the element " + field;
+            if (sent != null && expected != null && !(sent instanceof Partial)) {
+                Optional<String> parts = ValueDifferences.ifLong(WORDS, expected, sent, path -> subject + path);
+                if (parts.isPresent()) {
+                    return parts.get();
+                }
+            }
+            return subject + " is "
                     + (sent == null ? "missing" : Partial.show(sent)) + " in the code and "
                     + (expected == null ? "missing" : ValueText.brief(expected)) + " in the specification";
         }
