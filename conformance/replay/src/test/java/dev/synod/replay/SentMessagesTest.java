@@ -190,7 +190,7 @@ class SentMessagesTest {
         assertThat(trace("'{Note(k) : k \\\\in 0..2}'").event("a", "Post", "{'k':1}", null).sent(note(2)).isMalformed())
                 .contains("is a constant", "The variables are pool");
         assertThat(trace("{'is':'fifo','kind':'bag'}").event("a", "Two", "{'q':'b'}", null).replay().verdict())
-                .isInstanceOf(Verdict.Unknown.class).asString().contains("no number of copies");
+                .isInstanceOf(Verdict.Unknown.class).asString().contains("not a number of copies");
     }
 
     @Test

@@ -1,10 +1,8 @@
 package dev.synod.trace;
 
-import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The messages that wrapped transports send for one step. A program mostly sends after it has logged the step, so the
@@ -13,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class Outbox {
     final String action;
-    /** Weak, because a pooled thread keeps its last outbox for as long as it lives. */
-    private final WeakReference<TraceLog> trace;
     private final List<SentMessage> messages = new ArrayList<>();
     /** The threads whose last step this is, and the calls of transports that are under way for it. */
     private int users;
@@ -22,13 +18,8 @@ final class Outbox {
     private boolean closed;
     private boolean interrupted;
 
-    Outbox(TraceLog trace, String action) {
-        this.trace = new WeakReference<>(trace);
+    Outbox(String action) {
         this.action = action;
-    }
-
-    @Nullable TraceLog trace() {
-        return trace.get();
     }
 
     /** Adds a message, and returns false if it comes too late. */

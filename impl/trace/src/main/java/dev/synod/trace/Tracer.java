@@ -826,7 +826,7 @@ public final class Tracer implements Closeable {
                 outbox = transports.begin(trace, action);
             }
             if (outbox != null) {
-                transports.makeCurrent(outbox);
+                transports.makeCurrent(trace, outbox);
             }
             slot = trace.append(nodeName(), content, before, reserved, isOpen ? readSince : 0, outbox);
         }
@@ -843,7 +843,7 @@ public final class Tracer implements Closeable {
                 isOpen = false;
             } else if (isReserved && isOpen) {
                 if (outbox != null) {
-                    transports.makeCurrent(outbox);
+                    transports.makeCurrent(trace, outbox);
                     outbox.logged();
                 }
                 trace.settle(slot, content);

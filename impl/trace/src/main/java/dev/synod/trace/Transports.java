@@ -1,5 +1,6 @@
 package dev.synod.trace;
 
+import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
@@ -17,8 +18,12 @@ final class Transports {
     private final @Nullable TraceLog only;
     private final @Nullable OnDemand onDemand;
     @SuppressWarnings("ThreadLocalUsage") // Each tracer has its own steps.
-    private final ThreadLocal<@Nullable Outbox> current = new ThreadLocal<>();
+    private final ThreadLocal<@Nullable LastStep> current = new ThreadLocal<>();
     private volatile boolean anyWrapped;
+
+    /** A thread's last step. The reference is weak, because a pooled thread keeps it for as long as it lives. */
+    private record LastStep(WeakReference<TraceLog> trace, Outbox outbox) {
+    }
 
     Transports(@Nullable TraceLog only, @Nullable OnDemand onDemand) {
         this.only = only;
@@ -35,18 +40,18 @@ final class Transports {
         if (!anyWrapped) {
             return null;
         }
-        Outbox outbox = new Outbox(trace, action);
-        makeCurrent(outbox);
+        Outbox outbox = new Outbox(action);
+        makeCurrent(trace, outbox);
         return outbox;
     }
 
     /** Lets the calling thread's next messages go to an outbox. */
-    void makeCurrent(Outbox outbox) {
-        Outbox before = current.get();
+    void makeCurrent(TraceLog trace, Outbox outbox) {
+        LastStep before = current.get();
         outbox.use();
-        current.set(outbox);
+        current.set(new LastStep(new WeakReference<>(trace), outbox));
         if (before != null) {
-            before.release();
+            before.outbox().release();
         }
     }
 
@@ -56,13 +61,14 @@ final class Transports {
      * @param to the addressee, or a collection of them; null if it is not known
      */
     void send(@Nullable Object to, @Nullable Object message, Runnable transport) {
-        Outbox outbox = current.get();
-        TraceLog trace = outbox == null ? null : outbox.trace();
-        if (outbox == null || trace == null || only == null && !trace.isOpen()) {
+        LastStep last = current.get();
+        TraceLog trace = last == null ? null : last.trace().get();
+        if (last == null || trace == null || only == null && !trace.isOpen()) {
             refuseWithoutStep(message);
             transport.run();
             return;
         }
+        Outbox outbox = last.outbox();
         log(trace, outbox, to, message);
         // A transport may deliver at once, on this thread. The receiver's steps must not take the sender's next
         // messages.
@@ -70,7 +76,7 @@ final class Transports {
         try {
             transport.run();
         } finally {
-            makeCurrent(outbox);
+            makeCurrent(trace, outbox);
             outbox.release();
         }
     }
@@ -115,9 +121,9 @@ final class Transports {
 
     /** Marks the calling thread's last step as interrupted, if it can still get messages. */
     void interrupt() {
-        Outbox outbox = current.get();
-        if (outbox != null) {
-            outbox.interrupt();
+        LastStep last = current.get();
+        if (last != null) {
+            last.outbox().interrupt();
         }
     }
 }

@@ -36,7 +36,7 @@ final class CertainSends {
     private final Variable variable;
     private final int depth;
     private final State from;
-    private final MissingSends.Known known;
+    private final KnownValues known;
     /** The keys of the old value that each {@code @} stands for. One that stands for something else is absent. */
     private final Map<Symbol, List<Value>> oldParts = new HashMap<>();
     private int calls;
@@ -49,7 +49,7 @@ final class CertainSends {
     record Certain(List<Value> path, Value message, boolean isFurtherCopy) {
     }
 
-    CertainSends(Engine engine, Variable variable, int depth, State from, MissingSends.Known known) {
+    CertainSends(Engine engine, Variable variable, int depth, State from, KnownValues known) {
         this.engine = engine;
         this.variable = variable;
         this.depth = depth;

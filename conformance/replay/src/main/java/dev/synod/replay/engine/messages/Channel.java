@@ -1,5 +1,6 @@
 package dev.synod.replay.engine.messages;
 
+import dev.synod.engine.State;
 import dev.synod.engine.model.Partial;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.EvalException;
@@ -33,6 +34,36 @@ record Channel(Network network, List<Value> path, Value before, Value after) {
     static Channel of(Network network, List<Value> path, @Nullable Value before, Value after) {
         Value empty = after instanceof SetValue ? ArraySet.EMPTY : TupleValue.EMPTY;
         return new Channel(network, path, before == null ? empty : before, after);
+    }
+
+    /** Returns the channels after a step: all of them, or only those that it may have changed. */
+    static List<Channel> between(Network network, State from, State to, boolean all) {
+        List<Channel> found = new ArrayList<>();
+        collect(network, List.of(), network.in(from), network.in(to), all, found);
+        return found;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A step shares the values that it does not change.
+    private static void collect(Network network, List<Value> path, @Nullable Value before, Value after, boolean all,
+            List<Channel> found) {
+        if (before == after && !all) {
+            return;
+        } else if (path.size() == network.depth()) {
+            found.add(of(network, path, before, after));
+            return;
+        }
+        FunctionValue now = FunctionValue.cast(after);
+        FunctionValue old = before == null ? TupleValue.EMPTY : FunctionValue.cast(before);
+        SetValue keys = all || !(now instanceof LargeFunction) ? now.domain() : LargeFunction.differences(old, now);
+        keys.forEach(key -> {
+            Value entry = now.get(key);
+            Value oldEntry = old.get(key);
+            if (entry != null && (all || entry != oldEntry)) {
+                List<Value> longer = new ArrayList<>(path);
+                longer.add(key);
+                collect(network, longer, oldEntry, entry, all, found);
+            }
+        });
     }
 
     /**
@@ -123,7 +154,7 @@ record Channel(Network network, List<Value> path, Value before, Value after) {
             return count.value();
         }
         throw new EvalException("the network's channel " + name() + " is read as a bag, but it maps "
-                + ValueText.brief(message) + " to " + ValueText.brief(copies) + ", which is no number of copies. "
+                + ValueText.brief(message) + " to " + ValueText.brief(copies) + ", which is not a number of copies. "
                 + "Correct its \"kind\" or \"depth\", or extract the messages with a \"view\"");
     }
 

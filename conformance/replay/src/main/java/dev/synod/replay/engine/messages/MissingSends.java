@@ -10,7 +10,6 @@ import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
-import dev.synod.spec.resolved.Expr;
 import dev.synod.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Refutes an event without a search if it omits a message that its action adds in every behaviour.
@@ -39,12 +37,6 @@ public final class MissingSends {
     private final List<Value> sentInPart = new ArrayList<>();
     /** Whether an interrupted event may have added messages that it does not log. */
     private boolean afterInterruption;
-
-    /** Evaluates the expressions that have the same value in all behaviours. */
-    public interface Known {
-        /** Returns null for any other expression. */
-        @Nullable Value value(Expr expr, Context context);
-    }
 
     /** Creates the analysis of one trace. */
     public MissingSends(Engine engine, SendCheck check, List<Plan> hidden, List<State> initial) {
@@ -84,7 +76,7 @@ public final class MissingSends {
          * Returns whether giving a variable the value of an expression certainly adds a message that the event does not
          * log.
          */
-        boolean addUnlogged(Variable variable, Context.Item assigned, Known known);
+        boolean addUnlogged(Variable variable, Context.Item assigned, KnownValues known);
     }
 
     private boolean isMissing(CertainSends.Certain certain, Network network, Variable variable, List<Send> logged,
@@ -101,7 +93,7 @@ public final class MissingSends {
     }
 
     private boolean isNew(Value message, Network network, Variable variable) {
-        boolean isInitial = initial.stream().flatMap(state -> network.channels(state, state, true).stream())
+        boolean isInitial = initial.stream().flatMap(state -> Channel.between(network, state, state, true).stream())
                 .anyMatch(channel -> !(channel.after() instanceof SetValue set) || set.contains(message));
         return !isInitial && !afterInterruption && !sentWhole.contains(message)
                 && sentInPart.stream().noneMatch(part -> Partial.matches(part, message))

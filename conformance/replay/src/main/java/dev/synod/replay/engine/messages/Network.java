@@ -9,9 +9,7 @@ import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
-import dev.synod.engine.value.LargeFunction;
 import dev.synod.engine.value.SetValue;
-import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.replay.engine.specification.LoadedSpecification;
@@ -34,7 +32,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A variable or expression of the specification that holds messages, in one or many {@link Channel}s. */
+/** A variable or expression of the specification that holds messages, in one or many channels. */
 @NullMarked
 public final class Network {
     private static final String DEFINITION = "SynodReplay_Network";
@@ -248,32 +246,8 @@ public final class Network {
         });
     }
 
-    /** Returns the channels after a step: all of them, or only those that it may have changed. */
-    List<Channel> channels(State from, State to, boolean all) {
-        List<Channel> found = new ArrayList<>();
-        collect(List.of(), value.apply(from), value.apply(to), all, found);
-        return found;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // A step shares the values that it does not change.
-    private void collect(List<Value> path, @Nullable Value before, Value after, boolean all, List<Channel> found) {
-        if (before == after && !all) {
-            return;
-        } else if (path.size() == depth()) {
-            found.add(Channel.of(this, path, before, after));
-            return;
-        }
-        FunctionValue now = FunctionValue.cast(after);
-        FunctionValue old = before == null ? TupleValue.EMPTY : FunctionValue.cast(before);
-        SetValue keys = all || !(now instanceof LargeFunction) ? now.domain() : LargeFunction.differences(old, now);
-        keys.forEach(key -> {
-            Value entry = now.get(key);
-            Value oldEntry = old.get(key);
-            if (entry != null && (all || entry != oldEntry)) {
-                List<Value> longer = new ArrayList<>(path);
-                longer.add(key);
-                collect(longer, oldEntry, entry, all, found);
-            }
-        });
+    /** Returns the value that holds the channels. */
+    Value in(State state) {
+        return value.apply(state);
     }
 }

@@ -188,7 +188,7 @@ public final class SendCheck {
 
     private List<Channel> channels(State from, State to, boolean all) {
         List<Channel> channels = new ArrayList<>();
-        networks().forEach(network -> channels.addAll(network.channels(from, to, all)));
+        networks().forEach(network -> channels.addAll(Channel.between(network, from, to, all)));
         return channels;
     }
 

@@ -1,13 +1,10 @@
 package dev.synod.trace.reader.mapping;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.synod.trace.SentMessage;
-import dev.synod.trace.Value;
 import dev.synod.trace.reader.syntax.ValueType;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record LoggedSend(Condition when, @Nullable Place each, @Nullable Place to, @Nullable Place message,
         Map<String, Place> fields) {
 
-    static LoggedSend of(JsonNode json, String here, MappingText text, RuleKeys rules) {
+    static LoggedSend of(JsonNode json, String here, MappingText text, Supplier<Condition> when) {
         text.object(json, here, "when", "each", "to", "m", "fields");
         if (json.has("m") == json.has("fields") || json.has("fields") && json.get("fields").isEmpty()) {
             throw text.error(here, "a message with both or neither of \"m\" and \"fields\"",
@@ -37,7 +34,7 @@ public record LoggedSend(Condition when, @Nullable Place each, @Nullable Place t
             fields.put(field.getKey(),
                     text.place(field.getValue(), here + "/fields/" + field.getKey(), ValueType.Any.ANY));
         }
-        return new LoggedSend(rules.when(json, here), place(json, here, "each", text), place(json, here, "to", text),
+        return new LoggedSend(when.get(), place(json, here, "each", text), place(json, here, "to", text),
                 place(json, here, "m", text), fields);
     }
 
@@ -50,59 +47,5 @@ public record LoggedSend(Condition when, @Nullable Place each, @Nullable Place t
         return each != null ? Stream.of(each)
                 : Stream.of(Stream.ofNullable(to), Stream.ofNullable(message), fields.values().stream())
                 .flatMap(all -> all);
-    }
-
-    /** Returns the messages of a record. */
-    List<SentMessage> in(JsonNode record, long line, StepMapper values) {
-        if (!when.holds(record)) {
-            return List.of();
-        } else if (each == null) {
-            return one(record, line, values);
-        }
-        JsonNode array = each.in(record);
-        if (each.optional() && (array.isMissingNode() || array.isNull())) {
-            return List.of();
-        } else if (array.isMissingNode()) {
-            throw values.missing(each, line, "array of sent messages");
-        } else if (!array.isArray()) {
-            throw values.error(line, each, array.toString(), "an array of sent messages");
-        }
-        List<SentMessage> messages = new ArrayList<>();
-        array.forEach(element -> messages.addAll(one(element, line, values)));
-        return messages;
-    }
-
-    /**
-     * Returns the message at the places; none if an optional one is absent, or if it goes to an empty array of nodes.
-     */
-    private List<SentMessage> one(JsonNode json, long line, StepMapper values) {
-        Value content = message != null ? values.value(message, json, line, "sent ", "message")
-                : partial(json, line, values);
-        if (content == null) {
-            return List.of();
-        }
-        List<Value> addressees = new ArrayList<>();
-        if (to != null && to.in(json).isArray()) {
-            for (JsonNode node : to.in(json)) {
-                addressees.add(values.read(to, node, line));
-            }
-            if (addressees.isEmpty()) {
-                return List.of();
-            }
-        } else if (to != null) {
-            Stream.ofNullable(values.value(to, json, line, "addressee of the ", "message")).forEach(addressees::add);
-        }
-        return List.of(new SentMessage(addressees, content));
-    }
-
-    private @Nullable Value partial(JsonNode json, long line, StepMapper values) {
-        Value known = null;
-        for (Map.Entry<String, Place> field : fields.entrySet()) {
-            Value value = values.value(field.getValue(), json, line, "message's field ", field.getKey());
-            if (value != null) {
-                known = StepMapper.with(known, field.getKey(), value);
-            }
-        }
-        return known;
     }
 }

@@ -132,7 +132,7 @@ final class RuleKeys {
             names.put(e.getKey(), text.place(e.getValue(), here + "/let/" + e.getKey(), ValueType.Any.ANY));
         }
         return new Rule.Expressions(text.each(json.path("checks"), here + "/checks", this::check), names,
-                text.each(json.path("sent"), here + "/sent", (send, at) -> LoggedSend.of(send, at, text, this)));
+                text.each(json.path("sent"), here + "/sent", (send, at) -> LoggedSend.of(send, at, text, () -> when(send, at))));
     }
 
     private Rule.Check check(JsonNode json, String here) {

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -77,8 +78,8 @@ final class StepMapper {
             }
         }
         List<SentMessage> sent = new ArrayList<>();
-        step.expressions().sent().forEach(send -> sent.addAll(send.in(json, line, this)));
-        keys.expressions.sent().forEach(send -> sent.addAll(send.in(json, line, this)));
+        step.expressions().sent().forEach(send -> sent.addAll(messages(send, json, line)));
+        keys.expressions.sent().forEach(send -> sent.addAll(messages(send, json, line)));
         try {
             return new EventDetails(checks, bindings, step.othersOpen(), step.stutter(), keys.time == null ? null : keys.time.of(json),
                     step.optional(), step.ifEnabled()).withSent(sent);
@@ -134,5 +135,62 @@ final class StepMapper {
     TraceFormatException error(long line, Place place, String found, String expected) {
         return new TraceFormatException(trace, line, 0, (found.length() > SHOWN ? found.substring(0, SHOWN) + "..." : found)
                 + (place.at() == null ? "" : " at " + place.at()), expected, "Correct the mapping, or record the log again");
+    }
+
+    /** Returns the messages of a record. */
+    private List<SentMessage> messages(LoggedSend send, JsonNode record, long line) {
+        Place each = send.each();
+        if (!send.when().holds(record)) {
+            return List.of();
+        } else if (each == null) {
+            return message(send, record, line);
+        }
+        JsonNode array = each.in(record);
+        if (each.optional() && (array.isMissingNode() || array.isNull())) {
+            return List.of();
+        } else if (array.isMissingNode()) {
+            throw missing(each, line, "array of sent messages");
+        } else if (!array.isArray()) {
+            throw error(line, each, array.toString(), "an array of sent messages");
+        }
+        List<SentMessage> messages = new ArrayList<>();
+        array.forEach(element -> messages.addAll(message(send, element, line)));
+        return messages;
+    }
+
+    /**
+     * Returns the message at the places; none if an optional one is absent, or if it goes to an empty array of nodes.
+     */
+    private List<SentMessage> message(LoggedSend send, JsonNode json, long line) {
+        Place message = send.message();
+        Place to = send.to();
+        Value content = message != null ? value(message, json, line, "sent ", "message")
+                : partialMessage(send, json, line);
+        if (content == null) {
+            return List.of();
+        }
+        List<Value> addressees = new ArrayList<>();
+        if (to != null && to.in(json).isArray()) {
+            for (JsonNode node : to.in(json)) {
+                addressees.add(read(to, node, line));
+            }
+            if (addressees.isEmpty()) {
+                return List.of();
+            }
+        } else if (to != null) {
+            Stream.ofNullable(value(to, json, line, "addressee of the ", "message")).forEach(addressees::add);
+        }
+        return List.of(new SentMessage(addressees, content));
+    }
+
+    private @Nullable Value partialMessage(LoggedSend send, JsonNode json, long line) {
+        Value known = null;
+        for (Map.Entry<String, Place> field : send.fields().entrySet()) {
+            Value value = value(field.getValue(), json, line, "message's field ", field.getKey());
+            if (value != null) {
+                known = with(known, field.getKey(), value);
+            }
+        }
+        return known;
     }
 }
