@@ -65,7 +65,7 @@ public final class PaxosMutants extends MutantsOf<Member, Message, Paxos> {
                     @Override
                     Step<Member> receiveAccept(Member p, Accept m) {
                         Step<Member> step = super.receiveAccept(p, m);
-                        return step.enabled() ? to(step.next().withMaxBal(p.maxBal())) : step;
+                        return step.enabled() ? step.leadingTo(step.next().withMaxBal(p.maxBal())) : step;
                     }
                 });
         effect("forgetsTheAcceptorOnRestart",

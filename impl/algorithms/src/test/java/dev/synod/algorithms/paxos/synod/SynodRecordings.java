@@ -107,6 +107,9 @@ public final class SynodRecordings extends Recordings {
             }
             ObjectNode later = t.remove(next);
             t.add(20, later);
+            // The messages of the event that now comes too early would be rejected before the next clock is read.
+            t.get(0).remove("network");
+            t.forEach(line -> line.remove("sent"));
         });
         tampered("unknown-action", base, "An event bears a name that the specification does not know.",
                 t -> first(t, is("SendVoted"), 0).put("action", "SendVote"));
