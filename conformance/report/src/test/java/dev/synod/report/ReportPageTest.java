@@ -3,6 +3,8 @@ package dev.synod.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.explore.Algorithm;
 import dev.synod.explore.Mutants;
 import dev.synod.explore.RecordedTraces;
@@ -31,6 +33,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -191,13 +194,22 @@ class ReportPageTest {
     @CsvSource({"mutex/lamport-mutex/enters-on-replies-alone, 1 3 5 14", "time/chandy-lamport/records-behind-the-marker, 3 9 12 18",
         "traversal/gallager-humblet-spira/names-by-level, 3 5 6"})
     void otherFailuresOpenWithTheirCauses(String run, String events) throws IOException {
-        Path drawn = Report.of(SPECS).traces(List.of(ROOT.resolve("traces/" + run + ".ndjson"))).work(temp.resolve("none"))
+        Path drawn = Report.of(SPECS).traces(List.of(withoutMessages(run))).work(temp.resolve("none"))
                 .gather(line -> { }).write(temp.resolve("cause"));
         browser.size(1366, 768);
         browser.open(drawn, "").untilText(".inspector", "Not allowed");
         assertThat(Labels.inView(browser, ".causal .row .n")).isEqualTo(List.of(events.split(" ")));
         assertThat(Labels.inView(browser, ".rule")).hasSize(1);
         assertThat(Labels.collisions(browser)).isEmpty();
+    }
+
+    /** With its messages, a wrong one is rejected at its sender, before any guard reads it. */
+    private Path withoutMessages(String run) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (String line : Files.readAllLines(ROOT.resolve("traces/" + run + ".ndjson"))) {
+            lines.add(((ObjectNode) new ObjectMapper().readTree(line)).remove(List.of("network", "sent")).toString());
+        }
+        return Files.write(Files.createTempFile(temp, "run", ".ndjson"), lines);
     }
 
     @Test

@@ -52,7 +52,7 @@ public final class TokenRegenerationRecordings extends Recordings {
         tampered("lost-and-received", base, "A token that was sent is told to be lost; the clocks are gone, or they would tell.",
                 t -> {
             forgetClocks(t);
-            first(t, is("SendToken").and(e -> arg(e).get("c").asInt() > 0), 1).put("action", "LoseToken");
+            first(t, is("SendToken").and(e -> arg(e).get("c").asInt() > 0), 1).put("action", "LoseToken").remove("sent");
         });
         mutant("startsWithEqualValues", "The first token that comes is believed to have been all around.");
         mutant("looksForALossFirst", "A process asks whether the other is lost before it asks whether it is here.");
