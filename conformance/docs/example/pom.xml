@@ -31,6 +31,10 @@
         <groupId>dev.synod</groupId>
         <artifactId>synod-maven-plugin</artifactId>
         <version>${synod.version}</version>
+        <configuration>
+          <!-- Only traces are validated against this specification, so it has no model. -->
+          <excludes><exclude>**/PaidOutbox.tla</exclude></excludes>
+        </configuration>
         <executions>
           <execution>
             <goals><goal>check</goal></goals>
