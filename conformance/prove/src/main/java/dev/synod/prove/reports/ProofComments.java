@@ -1,5 +1,6 @@
 package dev.synod.prove.reports;
 
+import dev.synod.spec.index.ModuleIndex;
 import dev.synod.tlc.TlaSource;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -12,11 +13,13 @@ import org.jspecify.annotations.NullMarked;
 public final class ProofComments {
     private final List<String> lines;
     private final List<String> code;
+    private final ModuleIndex index;
 
     /** Reads the text of a module. */
     public ProofComments(String text) {
         lines = text.lines().toList();
         code = TlaSource.withoutComments(text).lines().toList();
+        index = ModuleIndex.of(text);
     }
 
     /** Returns the comments directly above a range of lines and in it, as one paragraph. */
@@ -35,15 +38,20 @@ public final class ProofComments {
 
     /** Returns the comments of the definition of a conjunct or property, and of the hints and theorems that end with it. */
     public String of(String name) {
-        Pattern about = Pattern.compile("%1$s\\s*==.*|(LEMMA|THEOREM)\\b.*=>\\s*(\\[]%1$s|%1$s')(\\s+BY\\b.*)?\\s*"
-                .formatted(Pattern.quote(name)));
-        return IntStream.range(0, code.size()).filter(i -> about.matcher(code.get(i)).matches()).mapToObj(i -> of(i + 1, i + 1))
+        Pattern about = Pattern.compile("(LEMMA|THEOREM)\\b.*=>\\s*(\\[]%1$s|%1$s')(\\s+BY\\b.*)?\\s*".formatted(Pattern.quote(name)));
+        int defined = index.definition(name).map(definition -> linesBefore(definition.at().start())).orElse(-1);
+        return IntStream.range(0, code.size()).filter(i -> i == defined || about.matcher(code.get(i)).matches())
+                .mapToObj(i -> of(i + 1, i + 1))
                 .filter(comment -> !comment.isEmpty()).collect(Collectors.joining("\n"));
     }
 
-    private String inLine(int index) {
-        StringBuilder comment = new StringBuilder(lines.get(index));
-        String plain = code.get(index);
+    private int linesBefore(int offset) {
+        return (int) index.text().substring(0, offset + 1).lines().count() - 1;
+    }
+
+    private String inLine(int line) {
+        StringBuilder comment = new StringBuilder(lines.get(line));
+        String plain = code.get(line);
         IntStream.range(0, Math.min(plain.length(), comment.length())).filter(i -> !Character.isWhitespace(plain.charAt(i)))
                 .forEach(i -> comment.setCharAt(i, ' '));
         return comment.toString().replaceAll("\\(\\*+\\)?|\\*+\\)|^\\s*\\\\\\*+", " ");
