@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Builds, unfolds and prints the formulas of a generated proof. */
 @NullMarked
-final class Tla {
+public final class Tla {
     static final Expr TRUE = op(Builtin.TRUE);
     static final Expr FALSE = op(Builtin.FALSE);
 
@@ -113,7 +113,7 @@ final class Tla {
     }
 
     /** Returns an expression on one line, with the names that its definitions have in the root module. */
-    static String text(ResolvedSpec spec, Expr expr) {
+    public static String text(ResolvedSpec spec, Expr expr) {
         if (expr instanceof Expr.Call call && call.symbol().name().matches("[\\w!]+")) {
             return call.symbol().name() + (call.arguments().isEmpty() ? "" : call.arguments().stream()
                     .map(argument -> text(spec, argument)).collect(Collectors.joining(", ", "(", ")")));

@@ -416,7 +416,6 @@ final class AutomaticProofs {
                     + String.join(", ", uncited));
         }
         notes.addAll(TemporalProofs.unused(spec));
-        notes.addAll(TemporalProofs.unchecked(spec));
         return notes;
     }
 }

@@ -357,8 +357,12 @@ final class ProofRun {
         session.warn(failingModels);
         session.warn(ofInductions(InductionResult::findings));
         applyFindings();
+        List<String> notes = new ArrayList<>(ofInductions(InductionResult::notes));
+        if (!entries.isEmpty()) {
+            notes.addAll(UncheckedTheorems.notes(spec, entries));
+        }
         InductionResult listed = new InductionResult(spec.name(), obligations, ofInductions(InductionResult::rests),
-                session.unconfirmed(), session.findings(), ofInductions(InductionResult::notes),
+                session.unconfirmed(), session.findings(), notes,
                 spec.constants().stream().map(Symbol::name).toList(), provisos(entries), Derivations.NONE);
         return new ModuleResult(modules.rootFile, proof(), entries, lemmas, leaves.elsewhere, root.results(),
                 listed.plusRests(List.copyOf(record.reliedOn)), session,

@@ -196,6 +196,23 @@ class CitedLemmasTest {
         assertThat(prove(new ProverFixture(), proof).verdict()).isEqualTo(verdict);
     }
 
+    /** The false theorem is outside the verdict on the lemmas, so the report must name it. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            LEMMA Grows == \\A n \\in Nat : n + 1 \\in Nat <1> QED OBVIOUS; true
+            LEMMA Starts == x = 0 => Safe BY DEF Safe;                    true
+            THEOREM Spec => []Safe;                                       false
+            """)
+    void aTheoremOfTheSpecificationThatIsLeftAloneIsNamed(String statement, boolean isLeftAlone) throws IOException {
+        module("Count", "EXTENDS Naturals VARIABLE x\nSpec == x = 0 /\\ [][x' = x + 1]_x\nSafe == x < 2\n"
+                + "Invariant == x \\in Nat\nTHEOREM Spec => []Safe");
+
+        InductionResult result = new ProverFixture().prove(module("Lemmas", "EXTENDS Count\n" + statement), List.of(), each -> { });
+
+        assertThat(result.isProved()).isEqualTo(isLeftAlone);
+        assertThat(result.notes()).filteredOn(note -> note.contains("Spec => []Safe of Count is not checked")).hasSize(isLeftAlone ? 1 : 0);
+    }
+
     @Test
     void anInvarianceProofOfOneLeafIsStillAWrittenProof() throws IOException {
         Path module = module("Steps_proof", "EXTENDS Steps, TLAPS\n" + LEMMA + THEOREM + "BY Grows, PTL");
