@@ -197,8 +197,7 @@ public final class ManifestReader {
         boolean composesActions = features(ModelFields.required(json, "features")).contains(ACTION_COMPOSITION);
         LocatedJson proof = fields.get("proof");
         if (proof != null) {
-            ModelFields.known(proof, Set.of("runtime"));
-            ModelFields.runtime(ModelFields.required(proof, "runtime")).ifPresent(runtime -> proofRuntimes.put(path, runtime));
+            ModelFields.proofRuntime(proof).ifPresent(runtime -> proofRuntimes.put(path, runtime));
         }
         List<Model> models = new ArrayList<>();
         for (LocatedJson item : ModelFields.required(json, "models").items()) {

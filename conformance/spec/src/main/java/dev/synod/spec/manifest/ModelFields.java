@@ -45,6 +45,13 @@ final class ModelFields {
         return json.fields();
     }
 
+    /** Returns how long a proof takes. Since May 2026, tlaplus/Examples gives a bound in minutes instead. */
+    static Optional<Duration> proofRuntime(LocatedJson proof) {
+        LocatedJson minutes = known(proof, Set.of("runtime", "maxRuntimeMinutes")).get("maxRuntimeMinutes");
+        return minutes == null ? runtime(required(proof, "runtime"))
+                : Optional.of(Duration.ofMinutes(Math.min(Integer.MAX_VALUE, minutes.natural())));
+    }
+
     static SearchMode mode(LocatedJson json) {
         if (json.isObject()) {
             known(json, Set.of("simulate"));

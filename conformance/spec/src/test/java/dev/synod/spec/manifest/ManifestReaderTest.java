@@ -71,6 +71,12 @@ class ManifestReaderTest {
     }
 
     @Test
+    void aProofMayHaveABoundInMinutes() throws IOException {
+        Manifest read = read(GOOD.replace("\"proof\": {\"runtime\": \"00:00:01\"}", "\"proof\": {\"maxRuntimeMinutes\": 2}"));
+        assertThat(ManifestReader.proofRuntime(manifest, read.modules().get(0).file())).contains(Duration.ofMinutes(2));
+    }
+
+    @Test
     void everythingThatTheSchemaHasIsRead() throws IOException {
         Manifest read = read(GOOD);
         assertThat(read.root()).isEqualTo(root.toAbsolutePath().normalize());
