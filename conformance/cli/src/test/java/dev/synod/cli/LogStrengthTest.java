@@ -88,6 +88,16 @@ class LogStrengthTest {
     }
 
     @Test
+    void aMisspeltNameInTheConditionOfACheckIsNotOk() throws IOException {
+        String mapping = "'constants':{'Most':9},'action':{'at':'/e','names':{'filled':'Fill','drained':'Drain'}},"
+                + "'arguments':{'Fill':{'n':'/n'}},'checks':[{'expr':'level','at':'/level','when':{'/e':'%s'}}],'ignore':['/level']";
+        String log = "{'e':'filled','n':2,'level':5}";
+        replay(mapping.formatted("filled"), log).ending(1);
+        assertThat(replay(mapping.formatted("fillde"), log).ending(3)).contains("\"names\" has \"filled\"");
+        replay(mapping.formatted("drained"), log).ending(0);
+    }
+
+    @Test
     void aFieldThatAnotherRunHasIsNotMisspelt() throws IOException {
         replay(PARTS.formatted("/parts/*/amount", "/parts") + ",'runs':{'by':'/id'}",
                 "{'id':1,'e':'Fill','n':2,'parts':[{'free':true}]}|{'id':2,'e':'Fill','n':2,'parts':[{'amount':1}]}").ending(0);

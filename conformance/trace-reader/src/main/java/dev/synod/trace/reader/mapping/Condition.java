@@ -14,12 +14,23 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A condition on a record of a log. Its text says what such a record is. */
+/**
+ * A condition on a record of a log. Its text says what such a record is.
+ *
+ * @param words the strings that it looks for
+ */
 @NullMarked
-public record Condition(Predicate<JsonNode> test, List<JsonPointer> places, String text) {
+public record Condition(Predicate<JsonNode> test, List<JsonPointer> places, String text, List<Word> words) {
     static final Condition ALWAYS = new Condition(record -> true, List.of(), "any line");
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,100}(\\.\\d{1,100})?");
+
+    /** A string that a field is compared with. */
+    record Word(JsonPointer at, String text) { }
+
+    Condition(Predicate<JsonNode> test, List<JsonPointer> places, String text) {
+        this(test, places, text, List.of());
+    }
 
     /** Thrown where a regular expression is too expensive on a record. */
     public static final class Undecided extends RuntimeException {
@@ -47,7 +58,8 @@ public record Condition(Predicate<JsonNode> test, List<JsonPointer> places, Stri
                 }
             }
             return false;
-        }, List.of(at), at + (values.size() == 1 ? " = " + values.get(0) : " in " + values));
+        }, List.of(at), at + (values.size() == 1 ? " = " + values.get(0) : " in " + values),
+                values.stream().filter(JsonNode::isTextual).map(value -> new Word(at, value.textValue())).toList());
     }
 
     static Condition matches(JsonPointer at, NamedGroups pattern) {
@@ -94,12 +106,12 @@ public record Condition(Predicate<JsonNode> test, List<JsonPointer> places, Stri
                 }
             }
             return true;
-        }, places(parts), joined(parts, " and "));
+        }, places(parts), joined(parts, " and "), words(parts));
     }
 
     static Condition any(List<Condition> parts) {
         return new Condition(record -> parts.stream().anyMatch(part -> part.holds(record)), places(parts),
-                "(" + joined(parts, " or ") + ")");
+                "(" + joined(parts, " or ") + ")", words(parts));
     }
 
     Condition negated() {
@@ -116,6 +128,10 @@ public record Condition(Predicate<JsonNode> test, List<JsonPointer> places, Stri
 
     private static List<JsonPointer> places(List<Condition> parts) {
         return parts.stream().flatMap(part -> part.places.stream()).toList();
+    }
+
+    private static List<Word> words(List<Condition> parts) {
+        return parts.stream().flatMap(part -> part.words.stream()).toList();
     }
 
     private static String joined(List<Condition> parts, String word) {

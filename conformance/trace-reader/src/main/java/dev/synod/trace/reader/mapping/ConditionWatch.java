@@ -1,10 +1,12 @@
 package dev.synod.trace.reader.mapping;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.SimilarNames;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -50,6 +52,33 @@ final class ConditionWatch {
         if (!held.contains(condition)) {
             (condition.holds(line) ? held : failed).add(condition);
         }
+    }
+
+    /**
+     * Returns which condition is suspect, and what to do; null if none is. A log need not have every action, so only a name counts that
+     * the mapping's own list lacks.
+     */
+    @Nullable String suspect() {
+        if (keys.action == null) {
+            return null;
+        }
+        Set<String> names = new LinkedHashSet<>(keys.actionNames.keySet());
+        names.addAll(keys.namedRules.keySet());
+        for (Condition never : failed.stream().filter(condition -> !held.contains(condition) && !isOfRule(condition)).toList()) {
+            for (Condition.Word word : never.words()) {
+                Optional<String> meant = SimilarNames.nearest(word.text(), names);
+                if (word.at().equals(keys.action.at()) && !names.contains(word.text()) && meant.isPresent()) {
+                    return "the mapping's condition " + never + " holds for no event, and \"names\" has \"" + meant.get()
+                            + "\": the name may be misspelt. Correct it; or, if it is right, list it under \"names\"";
+                }
+            }
+        }
+        return null;
+    }
+
+    /** A rule takes its lines before their names are looked up. */
+    private boolean isOfRule(Condition condition) {
+        return keys.rules.stream().anyMatch(rule -> rule.when().equals(condition));
     }
 
     /** Returns a warning that lists them, or none. Rules that skip lines do not count. */

@@ -126,6 +126,7 @@ public final class MappingUse {
      */
     public Skips suspecting(Skips lines, boolean whole) {
         String suspect = lines.step() != null ? lines.step() : pointers.suspect(whole, inOtherRuns);
+        suspect = suspect != null ? suspect : conditions.suspect();
         if (suspect == null && hasEvents && !constrains) {
             suspect = "no event gives an action, an argument, a variable or an expression, so any steps would match the log. "
                     + "Map at least one of them";
