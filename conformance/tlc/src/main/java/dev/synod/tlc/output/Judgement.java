@@ -159,7 +159,7 @@ public final class Judgement {
         }
         if (transcript.counts().get().distinct() == 0 && ConfigFile.read(run.config()).behaviour()) {
             return new CheckResult.SpecError(CheckResult.Stage.EVALUATION, Optional.empty(),
-                    "No state satisfies the initial predicate, so nothing was checked.", List.of(), details);
+                    "No state satisfies the initial predicate and the constraints, if any, so nothing was checked.", List.of(), details);
         }
         return new CheckResult.Success(details);
     }
