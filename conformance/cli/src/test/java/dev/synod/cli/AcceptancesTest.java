@@ -40,6 +40,7 @@ class AcceptancesTest {
             Next == Take \\/ Give
             Free == ~held
             Stays == [](held => []held)
+            Both == Free /\\ [](a = 0)
             """;
 
     @TempDir
@@ -90,6 +91,15 @@ class AcceptancesTest {
         except-outside-domain ; false ; r' = [r EXCEPT !.stat = "busy"] ; x < 4 ; SPECIFICATION Spec INVARIANT F
         changed-and-unchanged ; false ; r' = r /\\ (x = 0 \\/ UNCHANGED x) ; x < 2 ; SPECIFICATION Spec INVARIANT F
         vacuous-condition ; false ; r' = r ; r.state = "Idle" => x = 0 ; SPECIFICATION Spec INVARIANT F
+        initial-property ; false ; r' = r ; x < 2 /\\ []Small ; SPECIFICATION Spec PROPERTY F
+        vacuous-condition ; false ; r' = r ; x = 3 ~> r.state # "idel" ; SPECIFICATION Spec PROPERTY F
+        vacuous-condition ; false ; r' = r ; []<>(r.state # "Idle") ; SPECIFICATION Spec PROPERTY F
+        vacuous-condition ; false ; r' = r ; [][x' < x]_<<1, 2>> ; SPECIFICATION Spec PROPERTY F
+        absent-value ; false ; r' = r ; ~({r.state} \\subseteq {"idel"}) ; SPECIFICATION Spec INVARIANT F
+        absent-value ; false ; r' = r ; {r.state} \\cap {"idel"} = {} ; SPECIFICATION Spec INVARIANT F
+        absent-value ; false ; r' = r ; r # [key \\in {"state"} |-> "idel"] ; SPECIFICATION Spec INVARIANT F
+        absent-value ; false ; r' = r ; x < 2 \\/ r.state = "idel" ; SPECIFICATION Spec INVARIANT Small CONSTRAINT F
+        dead-branch ; false ; (r' = r \\/ (r.state = "idel" /\\ r' = [state |-> "busy"])) ; x < 4 ; SPECIFICATION Spec INVARIANT F
         incomplete-subscript ; false ; r' = r ; Init /\\ [][Next]_x ; SPECIFICATION F INVARIANT Small
         liveness-under-constraint ; true ; r' = r ; <>(x = 0) ; SPECIFICATION Unfair PROPERTY F CONSTRAINT Low
         """)
@@ -105,6 +115,19 @@ class AcceptancesTest {
         write("M.cfg", "CHECK_DEADLOCK FALSE " + config + "\n" + acceptance);
         assertThat(check().ending(0).contains("ok, limited")).isEqualTo(limited);
         assertThat(check("--no-vacuity").ending(0).contains("ok, limited")).isEqualTo(limited);
+    }
+
+    /** A string that only widens what the property allows can make it fail, but never pass. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+        r \\in [state : {"idle", "idled"}] ; INVARIANT F
+        {r} \\subseteq [state : {"idle", "idled"}] ; INVARIANT F
+        Assert(x < 4, "Idle") ; INVARIANT F
+        x = 0 /\\ [][x' > x]_x ; PROPERTY F
+        """)
+    void aFormulaThatOnlyLooksLikeASlipPasses(String formula, String config) throws IOException {
+        model("r' = r", formula, "SPECIFICATION Spec " + config);
+        check().ending(0);
     }
 
     @Test
@@ -281,6 +304,29 @@ class AcceptancesTest {
         isUnknownUntilAccepted("initial-property", events, "--property", "Free");
         assertThat(replay(events, List.of("--accept", "not-honoured Stays: REASON")).status()).isEqualTo(2);
         assertThat(replay(events, List.of("--accept", "dead-action Take: spare")).status()).isEqualTo(2);
+    }
+
+    @Test
+    void aStatePredicateThatIsNamedAsAPropertyInAnyWayMakesATraceUnknown() throws IOException {
+        List<String> events = List.of(step("p", "Take"));
+        isUnknownUntilAccepted("initial-property", events, "--property", "Both");
+        isUnknownUntilAccepted("initial-property", events, "--cfg", write("Free.cfg", "INIT Init NEXT Next PROPERTY Free").toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        pc # "critical" ; 1
+        pc # "critcal" ; 3
+        {pc} \\cap {"critcal"} = {} ; 3
+        pc \\in {"idle", "critical", "critically"} ; 0
+        """)
+    void aMisspeltStringInAnInvariantMakesATraceUnknown(String invariant, int status) throws IOException {
+        Path module = module("VARIABLE pc\nInit == pc = \"idle\"\nTake == pc' = \"critical\"\nNext == Take\nSafe == " + invariant);
+        Path trace = write("run.ndjson", (HEADER + "\n{'n':1," + step("p", "Take") + "}\n{'end':true,'events':1}\n").replace('\'', '"'));
+
+        String output = CommandRun.of(List.of("replay", trace, "--spec", module, "--invariant", "Safe")).ending(status);
+
+        assertThat(output.contains("(is \"critical\" meant?)")).isEqualTo(status == 3);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.synod.replay;
 
 import dev.synod.engine.model.Plan;
+import dev.synod.engine.vacuity.MisspeltStrings;
 import dev.synod.replay.analysis.CoveragePoints;
 import dev.synod.replay.analysis.Footprints;
 import dev.synod.replay.analysis.Independence;
@@ -19,8 +20,6 @@ import dev.synod.replay.specification.SpecLoader;
 import dev.synod.replay.specification.VariantShapes;
 import dev.synod.spec.analysis.ModuleComments;
 import dev.synod.spec.finding.Finding;
-import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Place;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Level;
 import dev.synod.trace.LoggedHeader;
@@ -76,7 +75,7 @@ final class SpecEngine {
         this.choice = choice;
         this.properties = properties(choice);
         this.notes = Stream.of(LoadRequests.notHonoured(specification.configuration()), specification.notes(), unjudged(),
-                initialProperties()).flatMap(List::stream).toList();
+                initialProperties(), misspeltStrings()).flatMap(List::stream).toList();
         this.places = coverage ? new CoveragePoints(specification) : null;
     }
 
@@ -130,11 +129,15 @@ final class SpecEngine {
     private List<Finding> initialProperties() {
         List<String> configured = specification.configuration().properties().properties();
         return choice.properties().stream()
-                .filter(name -> !configured.contains(name) && property(choice, name, "property").level() == Level.STATE)
-                .map(name -> Finding.of(FindingKind.INITIAL_PROPERTY, Place.NONE,
-                        "the property " + name + " is a state predicate, so it is checked in the initial state only",
-                        "To check it in all states, name it as an invariant").about(List.of(name)))
+                .filter(name -> !configured.contains(name) && property(choice, name, "property").level() != Level.CONSTANT)
+                .flatMap(name -> specification.formulas()
+                        .initialOnly(name, property(choice, name, "property").body(), "name it as an invariant").stream())
                 .toList();
+    }
+
+    private List<Finding> misspeltStrings() {
+        return properties.stream().flatMap(judged -> MisspeltStrings.inProperty(specification.loaded(), judged.name(),
+                property(choice, judged.name(), "property").body(), specification::mayHaveString).stream()).toList();
     }
 
     private List<Finding> unjudged() {

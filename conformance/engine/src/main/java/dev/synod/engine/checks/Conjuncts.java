@@ -51,7 +51,7 @@ final class Conjuncts {
         return of(specification).stream().filter(conjunct -> !isNextStateRelation(conjunct) && restricts(conjunct, true)).findFirst();
     }
 
-    private static boolean isNextStateRelation(Expr conjunct) {
+    static boolean isNextStateRelation(Expr conjunct) {
         return conjunct.is(Builtin.ALWAYS) && conjunct.parts().get(0).level() == Level.ACTION
                 || conjunct instanceof Expr.Bind all && of(all.body()).stream().allMatch(Conjuncts::isNextStateRelation);
     }

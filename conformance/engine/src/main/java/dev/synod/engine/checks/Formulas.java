@@ -153,11 +153,26 @@ public record Formulas(ResolvedSpec spec, LoadRequest request) {
     }
 
     private Optional<Finding> checkProperty(String name, Expr property) {
-        if (property.level().atMost(Level.STATE)) {
-            return Optional.of(Finding.of(FindingKind.INITIAL_PROPERTY, request.placeOf(Keyword.PROPERTY, name),
-                    "the property " + name + " is a state predicate, so it is checked in the initial states only",
-                    "To check it in all states, list it under INVARIANT").about(List.of(name)));
+        return initialOnly(name, property, "list it under INVARIANT").or(() -> tautology(name, property));
+    }
+
+    /** Returns the finding about a property that is, or has as a conjunct, a state predicate which is probably meant as an invariant. */
+    public Optional<Finding> initialOnly(String name, Expr property, String asInvariant) {
+        List<Expr> conjuncts = Conjuncts.of(property);
+        // Beside [][A]_v, a state predicate is the initial predicate of a specification that the model should refine.
+        if (conjuncts.stream().anyMatch(Conjuncts::isNextStateRelation)) {
+            return Optional.empty();
         }
+        boolean isWhole = property.level().atMost(Level.STATE);
+        return conjuncts.stream().filter(conjunct -> isWhole || conjunct.level() == Level.STATE).findFirst().map(predicate -> {
+            String part = isWhole ? "" : "the conjunct " + spec.text(predicate.position()).replaceAll("\\s+", " ") + " of ";
+            return Finding.of(FindingKind.INITIAL_PROPERTY, request.placeOf(Keyword.PROPERTY, name),
+                    part + "the property " + name + " is a state predicate, so it is checked in the initial states only",
+                    "To check it in all states, " + (isWhole ? asInvariant : "write [] before it")).about(List.of(name));
+        });
+    }
+
+    private Optional<Finding> tautology(String name, Expr property) {
         return under(Keyword.SPECIFICATION).entrySet().stream().filter(specification -> {
             List<Expr> assumed = Conjuncts.of(specification.getValue());
             return Conjuncts.of(property).stream().allMatch(goal -> assumed.stream().anyMatch(given -> Exprs.same(goal, given)));

@@ -21,12 +21,14 @@ import org.jspecify.annotations.NullMarked;
 final class Gaps {
 
     private final Source source;
+    private final Vocabulary vocabulary;
     private final String searched;
     private final Map<String, List<Point>> byKey;
 
     /** Takes words for the states of an incomplete search. */
-    Gaps(Source source, List<Point> points, String searched) {
+    Gaps(Source source, Vocabulary vocabulary, List<Point> points, String searched) {
         this.source = source;
+        this.vocabulary = vocabulary;
         this.searched = searched;
         this.byKey = points.stream().collect(Collectors.groupingBy(point -> point.key, LinkedHashMap::new, Collectors.toList()));
     }
@@ -59,12 +61,13 @@ final class Gaps {
         boolean certain = same.stream().noneMatch(Point::isPending);
         Wording wording = new Wording(certain, point.position);
         String owner = source.owner(point.position);
-        String message = point.usage.isEmpty() ? ofAction(point, same, wording) : ofProperty(point, owner, wording);
+        String hint = point.usage.isEmpty() ? hintOfGuards(same) : hint(point);
+        String message = (point.usage.isEmpty() ? ofAction(point, same, wording) : ofProperty(point, owner, wording)) + hint;
         String remedy = certain ? "Correct it, or check a model that exercises it" : "";
         Set<String> properties = same.stream().map(each -> each.property).filter(name -> !name.isEmpty()).collect(Collectors.toSet());
         return new Exercise.Gap(point.key, owner, part(point, same), properties,
                 Finding.of(point.kind, Place.of(point.position), message + (certain ? "" : ", in " + searched), remedy), certain,
-                !point.usage.isEmpty() && !hint(point).isEmpty(), certain ? guard(same).orElse(null) : null);
+                !hint.isEmpty(), certain ? guard(same).orElse(null) : null);
     }
 
     /** A dead action or branch is accepted for its false guards, so that the acceptance ends if another guard becomes the cause. */
@@ -95,8 +98,12 @@ final class Gaps {
         String where = (point.usage + ",").startsWith(owner + ",") ? point.usage : owner + " (used by " + point.usage + ")";
         Optional<Point> detail = point.parts.stream().filter(part -> isMissed(part) && part.probe.obstacle().equals(part.probe))
                 .filter(part -> !part.position.equals(point.position) && (!wording.complete() || !part.isPending())).findFirst();
-        return "in " + where + ", " + point.message.apply(wording) + detail.map(part -> "; " + part.message.apply(wording)).orElse("")
-                + hint(point);
+        return "in " + where + ", " + point.message.apply(wording) + detail.map(part -> "; " + part.message.apply(wording)).orElse("");
+    }
+
+    private String hintOfGuards(List<Point> same) {
+        return same.stream().filter(Point::isOutermostGap).flatMap(point -> point.probe.obstacle().guards.stream())
+                .flatMap(vocabulary::slipsIn).map(Vocabulary.Slip::hint).findFirst().orElse("");
     }
 
     private static String hint(Point point) {

@@ -4,6 +4,7 @@ import dev.synod.engine.library.ExternalInputs;
 import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModuleSource;
+import dev.synod.engine.model.PlainValues;
 import dev.synod.engine.search.ReachedStates;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
@@ -44,8 +45,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ModelVacuity implements VacuityAnalysis {
 
-    /** Unfolding definitions can take exponential space. */
-    private static final int MOST_SUBFORMULAS = 200_000;
     /** A sample is worth reporting if it has so many states, and is so many times as large as it was at its last witness. */
     private static final int LEAST_SAMPLE = 500;
     private static final int PATIENCE = 3;
@@ -53,6 +52,7 @@ public final class ModelVacuity implements VacuityAnalysis {
 
     private final Model model;
     private final Source source;
+    private final Vocabulary vocabulary;
     private final List<Exercise.Gap> known = new ArrayList<>();
     private final List<Point> points = new ArrayList<>();
     /** The branches that the constants turn off wherever they occur. */
@@ -75,12 +75,14 @@ public final class ModelVacuity implements VacuityAnalysis {
     private long states;
     /** Whether the analysis has searched as much as the check. */
     private boolean finished;
-    private int subformulas;
 
     /** Takes a model with what it was loaded from. */
     public ModelVacuity(Model model, Configuration configuration, ModuleSource modules) {
         this.model = model;
         source = new Source(model.engine(), configuration);
+        Set<String> ofConstants = new HashSet<>();
+        configuration.values().values().forEach(value -> PlainValues.words(value, ofConstants::add));
+        vocabulary = new Vocabulary(model, ofConstants);
         settings = new ModelSettings(model, configuration);
         Constants constants = new Constants(model.engine());
         Probe root = Probe.root();
@@ -95,19 +97,25 @@ public final class ModelVacuity implements VacuityAnalysis {
         model.behaviour().next().forEach(next -> known.addAll(UnusedActions.of(modules.root().spec(), source, next.expr())));
         List<Claim> claims = new ArrayList<>();
         if (!model.behaviour().next().isEmpty() && failure.isEmpty()) {
-            new ActionPoints(model, source, constants, this::checkSize).of(model.behaviour().next().get(0).expr(), root)
+            SizeLimit limit = new SizeLimit();
+            new ActionPoints(model, source, constants, limit).of(model.behaviour().next().get(0).expr(), root)
                     .forEach(point -> (point.probe.isTurnedOff() ? turnedOff : points).add(point));
             Set<String> on = points.stream().map(point -> point.key).collect(Collectors.toSet());
             turnedOff.removeIf(point -> on.contains(point.key));
-            points.addAll(new PropertyPoints(source, new Vocabulary(model, configuration), root, this::checkSize)
-                    .of(model, configuration));
+            PropertyPoints ofProperties = new PropertyPoints(model, source, vocabulary, root, limit);
             for (Keyword keyword : List.of(Keyword.INVARIANT, Keyword.PROPERTY)) {
                 for (String name : configuration.names(keyword)) {
                     Expr formula = Model.formula(model.engine(), name);
+                    ofProperties.add(name, formula, keyword == Keyword.INVARIANT);
                     claims.addAll(Claim.of(name, formula, keyword == Keyword.INVARIANT));
                     properties.put(name, conjuncts(formula).filter(conjunct -> !constants.decide(conjunct, true))
                             .map(conjunct -> Point.key(conjunct.position(), "conjunct")).collect(Collectors.toSet()));
                 }
+            }
+            points.addAll(ofProperties.points());
+            for (Keyword keyword : List.of(Keyword.INVARIANT, Keyword.PROPERTY, Keyword.CONSTRAINT, Keyword.ACTION_CONSTRAINT)) {
+                configuration.names(keyword).forEach(name -> known.addAll(
+                        MisspeltStrings.withoutPoint(source, vocabulary, ofProperties, name, Model.formula(model.engine(), name))));
             }
             // A model without properties claims nothing, and its check says so.
             if (!properties.isEmpty()) {
@@ -121,12 +129,6 @@ public final class ModelVacuity implements VacuityAnalysis {
         }
         fairness = new FairnessProbes(model, configuration, root);
         witnesses = new Witnesses(model, root, allPoints().toList());
-    }
-
-    private void checkSize() {
-        if (++subformulas > MOST_SUBFORMULAS) {
-            throw new LimitException("the formulas have more than " + Words.count(MOST_SUBFORMULAS) + " parts when they are unfolded");
-        }
     }
 
     private Point cut(Expr constraint, Probe.Mode mode, Probe root) {
@@ -167,6 +169,7 @@ public final class ModelVacuity implements VacuityAnalysis {
     public Optional<Exercise> gapsWithoutSearch(boolean exhaustive) {
         boolean mayBeMisspelt = points.stream().flatMap(point -> Stream.concat(Stream.of(point), point.parts.stream()))
                 .anyMatch(point -> !point.hint.isEmpty());
+        mayBeMisspelt |= !points.isEmpty() && vocabulary.slipsIn(model.behaviour().next().get(0).expr()).findAny().isPresent();
         if (mayBeMisspelt || !cuts.isEmpty() || !fairness.points.isEmpty()) {
             return Optional.empty();
         }
@@ -299,13 +302,13 @@ public final class ModelVacuity implements VacuityAnalysis {
         }
         failure.or(witnesses::problem).or(() -> stopped).ifPresent(why -> gaps.add(Exercise.Gap.undecided(source.spec.name(), why)));
         return new Exercise(gaps.stream().distinct().toList(), exercised, pending, unexamined(exercised), properties,
-                new Gaps(source, turnedOff, "").all(), settings.of(Stream.concat(points.stream(), turnedOff.stream()).toList()));
+                new Gaps(source, vocabulary, turnedOff, "").all(), settings.of(Stream.concat(points.stream(), turnedOff.stream()).toList()));
     }
 
     /** Returns the findings about the points without a witness. A sample that was still yielding witnesses gives only notes. */
     private List<Exercise.Gap> missed() {
         String sample = "a sample of " + Words.of(states, "state") + simulationSeed.map(seed -> " (seed " + seed + ")").orElse("");
-        List<Exercise.Gap> gaps = new Gaps(source, points, sample).all();
+        List<Exercise.Gap> gaps = new Gaps(source, vocabulary, points, sample).all();
         if (finished || states >= Math.max(LEAST_SAMPLE, PATIENCE * witnesses.lastFoundAt())) {
             return gaps;
         }

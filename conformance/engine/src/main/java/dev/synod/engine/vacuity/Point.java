@@ -30,7 +30,7 @@ final class Point {
     String property = "";
     /** The quoted text by which an acceptance names the point. */
     String part = "";
-    /** The end of the message if a string seems misspelt. */
+    /** The end of the message if a string seems misspelt, or if a subscript is constant. */
     String hint = "";
 
     /** The detail tells apart the points at one position. */

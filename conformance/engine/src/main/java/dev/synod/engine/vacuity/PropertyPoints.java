@@ -4,8 +4,6 @@ import dev.synod.engine.model.Model;
 import dev.synod.engine.vacuity.Occurrence.Role;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
-import dev.synod.spec.config.Configuration;
-import dev.synod.spec.config.Configuration.Keyword;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
@@ -38,36 +36,57 @@ final class PropertyPoints {
     private final Runnable checkSize;
     private final List<Point> points = new ArrayList<>();
     private final Set<Definition> actions = new HashSet<>();
+    private final Set<Definition> excused = new HashSet<>();
+    private final Set<Position> harmless = new HashSet<>();
+    private final Set<String> probed = new HashSet<>();
     private String property = "";
 
-    PropertyPoints(Source source, Vocabulary vocabulary, Probe root, Runnable checkSize) {
+    PropertyPoints(Model model, Source source, Vocabulary vocabulary, Probe root, Runnable checkSize) {
         this.source = source;
         this.vocabulary = vocabulary;
         this.root = root;
         this.checkSize = checkSize;
+        model.behaviour().next().forEach(next -> actions.addAll(NextRelation.actions(next.expr())));
     }
 
-    List<Point> of(Model model, Configuration configuration) {
-        model.behaviour().next().forEach(next -> actions.addAll(NextRelation.actions(next.expr())));
-        for (Keyword keyword : List.of(Keyword.INVARIANT, Keyword.PROPERTY)) {
-            for (String name : configuration.names(keyword)) {
-                property = name;
-                walk(Model.formula(model.engine(), name), new Occurrence(Surroundings.NONE,
-                        keyword == Keyword.INVARIANT ? Probe.Mode.STATE : Probe.Mode.INITIAL, root, null, Role.ASSERTED, null));
-            }
-        }
+    void add(String name, Expr formula, boolean isInvariant) {
+        property = name;
+        walk(formula, new Occurrence(Surroundings.NONE, isInvariant ? Probe.Mode.STATE : Probe.Mode.INITIAL, root, null, Role.ASSERTED,
+                null));
+    }
+
+    List<Point> points() {
         return points;
+    }
+
+    /** Returns whether a slip can only make its property fail, as in a type invariant, or is a word of an abstract specification. */
+    boolean isHarmless(Vocabulary.Slip slip) {
+        return harmless.contains(slip.literal().position()) && !isProbed(slip);
+    }
+
+    /** Returns whether a point shows if a slip's string occurs. */
+    boolean isProbed(Vocabulary.Slip slip) {
+        return probed.contains(slip.text());
+    }
+
+    private void excuse(Expr expr) {
+        Exprs.reach(expr, excused, part -> harmless.add(part.position()));
     }
 
     private void walk(Expr expr, Occurrence at) {
         checkSize.run();
-        if (Logic.isFixed(expr) || at.mode() == Probe.Mode.INITIAL && expr.level() != Level.TEMPORAL) {
+        if (Logic.isFixed(expr)) {
+            return;
+        } else if (at.mode() == Probe.Mode.INITIAL && expr.level() != Level.TEMPORAL) {
+            excuse(expr);
             return;
         }
         Definition callee = Logic.callee(expr);
         if (callee != null) {
             // A refinement need not take every step that the abstract specification allows.
-            if (!isStepOfSpecification(callee)) {
+            if (isStepOfSpecification(callee)) {
+                excuse(expr);
+            } else {
                 walk(Exprs.unfold(callee, expr.parts()), at.through(expr));
             }
         } else if (expr instanceof Expr.Let let) {
@@ -110,11 +129,18 @@ final class PropertyPoints {
             case IMPLIES -> implication(op.operand(0), op.operand(1), at);
             case EQUAL, IN -> comparison(op, true, at);
             case UNEQUAL, NOT_IN -> comparison(op, false, at);
+            case SUBSET_OF -> {
+                if (at.role().favours(true)) {
+                    excuse(op.operand(1));
+                }
+                operands(op, at);
+            }
             case ALWAYS -> at.later(op.operand(0), root).ifPresent(later -> walk(op.operand(0), later));
             case EVENTUALLY -> eventually(op.operand(0), at);
             case LEADS_TO -> at.later(op.operand(0), root).ifPresent(later -> leadsTo(op.operand(0), op.operand(1), later));
             case BOX_ACTION -> step(op.operand(0), op.operand(1), at);
-            case PRIME, UNCHANGED, ENABLED, COMPOSITION, ANGLE_ACTION, WEAK_FAIRNESS, STRONG_FAIRNESS, GUARANTEES -> { }
+            case PRIME, UNCHANGED -> { }
+            case ENABLED, COMPOSITION, ANGLE_ACTION, WEAK_FAIRNESS, STRONG_FAIRNESS, GUARANTEES -> excuse(op);
             default -> operands(op, at);
         }
     }
@@ -187,18 +213,19 @@ final class PropertyPoints {
         if (left.level().atMost(Level.STATE) && right.level().atMost(Level.STATE)) {
             Point waiting = point(FindingKind.VACUOUS_CONDITION, right, "waiting", Logic.not(right), triggered,
                     wording -> "the right side " + source.quote(right) + wording.isAlways("true") + " as soon as the left side is");
-            walk(right, at.inside(waiting).as(Role.POSITIVE));
+            explain(waiting, right, at.as(Role.POSITIVE));
         } else {
             triggered.later(right, root).ifPresent(later -> walk(right, later));
         }
     }
 
     private void eventually(Expr goal, Occurrence at) {
-        Occurrence inside = at;
         if (at.role().claims(true) && goal.level() == Level.STATE) {
-            inside = at.inside(truth("the goal ", goal, false, at)).as(Role.POSITIVE);
+            Point open = truth("the goal ", goal, false, at);
+            at.as(Role.POSITIVE).later(goal, root).ifPresent(later -> explain(open, goal, later));
+        } else {
+            at.later(goal, root).ifPresent(later -> walk(goal, later));
         }
-        inside.later(goal, root).ifPresent(later -> walk(goal, later));
     }
 
     private void step(Expr action, Expr subscript, Occurrence at) {
@@ -206,6 +233,7 @@ final class PropertyPoints {
             Expr changed = Logic.not(Logic.op(Builtin.UNCHANGED, subscript));
             Point point = point(FindingKind.VACUOUS_CONDITION, subscript, "changed", changed, at,
                     wording -> "the subscript " + source.quote(subscript) + wording.isNever("changed"));
+            point.hint = subscript.level() == Level.CONSTANT ? " (it has no variable)" : "";
             walk(action, at.given(changed).behind(point));
         }
     }
@@ -304,9 +332,13 @@ final class PropertyPoints {
     /** Adds the point that a comparison meets one of its operands, if that is a value that should occur. */
     private void value(Expr comparison, Expr match, Expr operand, Occurrence at) {
         if (at.role().favours(true) || Logic.isFixed(match)) {
+            if (Logic.isFixed(operand)) {
+                excuse(operand);
+            }
             return;
         }
         Optional<String> foreign = vocabulary.foreignString(operand);
+        foreign.ifPresent(probed::add);
         // A property may well deny a value that the specification has a way to produce.
         if (foreign.isPresent() || at.role() == Role.NEGATIVE && Logic.isFixed(operand) && match.is(Builtin.EQUAL)) {
             Point point = point(FindingKind.ABSENT_VALUE, comparison, "value " + operand.position(), match, at,

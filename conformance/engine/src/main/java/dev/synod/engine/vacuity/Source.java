@@ -14,11 +14,11 @@ import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.source.TlaSource;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.NullMarked;
 
@@ -30,15 +30,18 @@ final class Source {
 
     final ResolvedSpec spec;
     /** The formulas that the configuration names and that are evaluated in a search. */
-    final List<Expr> formulas = new ArrayList<>();
+    final List<Expr> formulas;
     final Set<Definition> used = new LinkedHashSet<>();
 
     Source(Engine engine, Configuration configuration) {
-        spec = engine.spec();
-        for (Keyword keyword : List.of(Keyword.SPECIFICATION, Keyword.INIT, Keyword.NEXT, Keyword.INVARIANT, Keyword.PROPERTY,
-                Keyword.CONSTRAINT, Keyword.ACTION_CONSTRAINT)) {
-            configuration.names(keyword).forEach(name -> formulas.add(Model.formula(engine, name)));
-        }
+        this(engine.spec(), Stream.of(Keyword.SPECIFICATION, Keyword.INIT, Keyword.NEXT, Keyword.INVARIANT, Keyword.PROPERTY,
+                Keyword.CONSTRAINT, Keyword.ACTION_CONSTRAINT).flatMap(keyword -> configuration.names(keyword).stream())
+                .map(name -> Model.formula(engine, name)).toList());
+    }
+
+    Source(ResolvedSpec spec, List<Expr> formulas) {
+        this.spec = spec;
+        this.formulas = formulas;
         formulas.forEach(formula -> Exprs.reach(formula, used, part -> { }));
     }
 

@@ -1,14 +1,18 @@
 package dev.synod.engine.vacuity;
 
 import dev.synod.engine.model.Model;
-import dev.synod.engine.model.PlainValues;
 import dev.synod.spec.Builtin;
-import dev.synod.spec.config.Configuration;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.Symbol;
 import dev.synod.trace.SimilarNames;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,19 +23,69 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Vocabulary {
 
-    private final Set<String> strings = new TreeSet<>();
+    /** The operators of these modules take messages, file names and keys, which no state has. */
+    private static final Set<String> WITH_TEXTS = Set.of("TLC", "TLCExt", "IOUtils", "CSV", "Json");
 
-    Vocabulary(Model model, Configuration configuration) {
+    private final Set<String> strings = new TreeSet<>();
+    private final Set<String> ofConstants;
+    /** Where each string or field name is written, in any definition. */
+    private final Map<String, Set<Position>> places = new HashMap<>();
+
+    /**
+     * A string that is written only once, and is like one that the behaviour has. No value that is written elsewhere equals it.
+     *
+     * @param hint the end of a message, which names the other string
+     */
+    record Slip(Expr literal, String text, String hint) { }
+
+    Vocabulary(Model model, Set<String> ofConstants) {
+        this.ofConstants = ofConstants;
+        strings.addAll(ofConstants);
         Set<Definition> entered = new HashSet<>();
         Stream.concat(model.behaviour().initial().stream(), model.behaviour().next().stream())
                 .forEach(formula -> Exprs.reach(formula.expr(), entered, part -> {
-                    if (part instanceof Expr.Literal literal && literal.value() instanceof String text) {
-                        strings.add(text);
-                    } else if (part instanceof Expr.Fields fields) {
-                        strings.addAll(fields.names());
-                    }
+                    strings.addAll(words(part));
+                    notePlace(part);
                 }));
-        configuration.values().values().forEach(value -> PlainValues.words(value, strings::add));
+        for (Symbol symbol : model.engine().spec().names().values()) {
+            if (symbol instanceof Definition definition && !definition.source().builtIn() && entered.add(definition)) {
+                Exprs.reach(definition.body(), entered, this::notePlace);
+            }
+        }
+    }
+
+    private void notePlace(Expr part) {
+        words(part).forEach(word -> places.computeIfAbsent(word, first -> new HashSet<>()).add(part.position()));
+    }
+
+    private static List<String> words(Expr part) {
+        if (part instanceof Expr.Literal literal && literal.value() instanceof String text) {
+            return List.of(text);
+        }
+        return part instanceof Expr.Fields fields ? fields.names() : List.of();
+    }
+
+    /** Returns the slips in a formula and in the definitions that it uses. */
+    Stream<Slip> slipsIn(Expr formula) {
+        Map<Position, Slip> slips = new LinkedHashMap<>();
+        Set<Position> texts = new HashSet<>();
+        Exprs.reach(formula, new HashSet<>(), part -> {
+            if (part instanceof Expr.Call call && call.symbol() instanceof Definition callee && callee.source().builtIn()
+                    && WITH_TEXTS.contains(callee.source().module())) {
+                call.arguments().forEach(argument -> Exprs.reach(argument, new HashSet<>(), inner -> texts.add(inner.position())));
+            } else if (part instanceof Expr.Literal literal && literal.value() instanceof String text && isAlone(text)) {
+                String hint = hint(text);
+                if (!hint.isEmpty()) {
+                    slips.put(part.position(), new Slip(part, text, hint));
+                }
+            }
+        });
+        slips.keySet().removeAll(texts);
+        return slips.values().stream();
+    }
+
+    private boolean isAlone(String text) {
+        return !ofConstants.contains(text) && places.getOrDefault(text, Set.of()).size() == 1;
     }
 
     /** Returns an unknown string that a value is, or has as a component. */
@@ -47,6 +101,7 @@ final class Vocabulary {
 
     /** Returns the end of a message about an unknown string. */
     String hint(String foreign) {
-        return SimilarNames.nearest(foreign, strings).map(meant -> " (is \"" + meant + "\" meant?)").orElse("");
+        return SimilarNames.nearest(foreign, strings.stream().filter(other -> !other.equals(foreign)).toList())
+                .map(meant -> " (is \"" + meant + "\" meant?)").orElse("");
     }
 }
