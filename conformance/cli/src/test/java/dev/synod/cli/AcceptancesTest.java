@@ -131,6 +131,19 @@ class AcceptancesTest {
     }
 
     @Test
+    void aStringThatIsWrittenOnceInASharedDefinitionIsNoSlip() throws IOException {
+        module("""
+                VARIABLE sent
+                Vote(n) == [type |-> "Votes", votes |-> n]
+                Init == sent = {}
+                Next == sent' = sent \\cup {Vote(1)} \\/ (Vote(2) \\in sent /\\ sent' = {})
+                Typed == sent \\ {Vote(1)} = {}
+                """);
+        write("M.cfg", "INIT Init NEXT Next INVARIANT Typed");
+        assertThat(check().ending(0)).contains("dead-branch");
+    }
+
+    @Test
     void terminationThatThePlusCalOptionsAskForIsCheckedOrAccepted() throws IOException {
         write("M.tla", """
                 ---- MODULE M ----

@@ -103,7 +103,7 @@ final class Gaps {
 
     private String hintOfGuards(List<Point> same) {
         return same.stream().filter(Point::isOutermostGap).flatMap(point -> point.probe.obstacle().guards.stream())
-                .flatMap(vocabulary::slipsIn).map(Vocabulary.Slip::hint).findFirst().orElse("");
+                .flatMap(vocabulary::slipsInGuard).map(Vocabulary.Slip::hint).findFirst().orElse("");
     }
 
     private static String hint(Point point) {

@@ -24,7 +24,7 @@ public final class MisspeltStrings {
      */
     public static List<Finding> inProperty(Model model, String name, Expr formula, Predicate<String> mayOccur) {
         Vocabulary vocabulary = new Vocabulary(model, Set.of());
-        List<Vocabulary.Slip> slips = vocabulary.slipsIn(formula).filter(slip -> !mayOccur.test(slip.text())).toList();
+        List<Vocabulary.Slip> slips = vocabulary.slipsInProperty(formula).filter(slip -> !mayOccur.test(slip.text())).toList();
         if (slips.isEmpty()) {
             return List.of();
         }
@@ -41,7 +41,7 @@ public final class MisspeltStrings {
 
     /** Returns the findings about a model's formula that none of its points would report. */
     static List<Exercise.Gap> withoutPoint(Source source, Vocabulary vocabulary, PropertyPoints points, String name, Expr formula) {
-        return vocabulary.slipsIn(formula).filter(slip -> !points.isHarmless(slip) && !points.isProbed(slip))
+        return vocabulary.slipsInProperty(formula).filter(slip -> !points.isHarmless(slip) && !points.isProbed(slip))
                 .map(slip -> new Exercise.Gap("", source.owner(slip.literal().position()), source.identify(slip.literal()), Set.of(),
                         finding(name, slip), true, true, null)).toList();
     }

@@ -169,7 +169,7 @@ public final class ModelVacuity implements VacuityAnalysis {
     public Optional<Exercise> gapsWithoutSearch(boolean exhaustive) {
         boolean mayBeMisspelt = points.stream().flatMap(point -> Stream.concat(Stream.of(point), point.parts.stream()))
                 .anyMatch(point -> !point.hint.isEmpty());
-        mayBeMisspelt |= !points.isEmpty() && vocabulary.slipsIn(model.behaviour().next().get(0).expr()).findAny().isPresent();
+        mayBeMisspelt |= !points.isEmpty() && vocabulary.slipsInGuard(model.behaviour().next().get(0).expr()).findAny().isPresent();
         if (mayBeMisspelt || !cuts.isEmpty() || !fairness.points.isEmpty()) {
             return Optional.empty();
         }
@@ -302,7 +302,8 @@ public final class ModelVacuity implements VacuityAnalysis {
         }
         failure.or(witnesses::problem).or(() -> stopped).ifPresent(why -> gaps.add(Exercise.Gap.undecided(source.spec.name(), why)));
         return new Exercise(gaps.stream().distinct().toList(), exercised, pending, unexamined(exercised), properties,
-                new Gaps(source, vocabulary, turnedOff, "").all(), settings.of(Stream.concat(points.stream(), turnedOff.stream()).toList()));
+                new Gaps(source, vocabulary, turnedOff, "").all(),
+                settings.of(Stream.concat(points.stream(), turnedOff.stream()).toList()));
     }
 
     /** Returns the findings about the points without a witness. A sample that was still yielding witnesses gives only notes. */

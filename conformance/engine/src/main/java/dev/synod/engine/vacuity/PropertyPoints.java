@@ -332,9 +332,7 @@ final class PropertyPoints {
     /** Adds the point that a comparison meets one of its operands, if that is a value that should occur. */
     private void value(Expr comparison, Expr match, Expr operand, Occurrence at) {
         if (at.role().favours(true) || Logic.isFixed(match)) {
-            if (Logic.isFixed(operand)) {
-                excuse(operand);
-            }
+            excuse(operand);
             return;
         }
         Optional<String> foreign = vocabulary.foreignString(operand);

@@ -32,7 +32,7 @@ final class Vocabulary {
     private final Map<String, Set<Position>> places = new HashMap<>();
 
     /**
-     * A string that is written only once, and is like one that the behaviour has. No value that is written elsewhere equals it.
+     * A string that is written only once, and is like one that the behaviour has.
      *
      * @param hint the end of a message, which names the other string
      */
@@ -65,8 +65,23 @@ final class Vocabulary {
         return part instanceof Expr.Fields fields ? fields.names() : List.of();
     }
 
-    /** Returns the slips in a formula and in the definitions that it uses. */
-    Stream<Slip> slipsIn(Expr formula) {
+    /** Returns the slips in a property. A string of a definition that the actions use too is none, since they may produce it. */
+    Stream<Slip> slipsInProperty(Expr property) {
+        return slipsIn(property).filter(slip -> !strings.contains(slip.text()));
+    }
+
+    /** Returns the slips that a guard compares with. A string in a larger value is none, since an action may build the same value. */
+    Stream<Slip> slipsInGuard(Expr guard) {
+        Set<Position> compared = new HashSet<>();
+        Exprs.reach(guard, new HashSet<>(), part -> {
+            if (part.is(Builtin.EQUAL) || part.is(Builtin.IN) && part.parts().get(1).is(Builtin.SET)) {
+                (part.is(Builtin.EQUAL) ? part : part.parts().get(1)).parts().forEach(operand -> compared.add(operand.position()));
+            }
+        });
+        return slipsIn(guard).filter(slip -> compared.contains(slip.literal().position()));
+    }
+
+    private Stream<Slip> slipsIn(Expr formula) {
         Map<Position, Slip> slips = new LinkedHashMap<>();
         Set<Position> texts = new HashSet<>();
         Exprs.reach(formula, new HashSet<>(), part -> {
