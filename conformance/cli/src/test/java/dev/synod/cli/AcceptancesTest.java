@@ -144,6 +144,19 @@ class AcceptancesTest {
     }
 
     @Test
+    void aStringThatAnotherConfigurationMayGiveAConstantIsNoSlip() throws IOException {
+        module("""
+                CONSTANT Mode
+                VARIABLE x
+                Init == x = 0
+                Next == x' = 1 - x /\\ Mode = "mode1"
+                Safe == x < 2 /\\ (Mode = "mode2" => x = 0)
+                """);
+        write("M.cfg", "CONSTANT Mode = \"mode1\" INIT Init NEXT Next INVARIANT Safe");
+        assertThat(check().ending(0)).doesNotContain("meant?");
+    }
+
+    @Test
     void terminationThatThePlusCalOptionsAskForIsCheckedOrAccepted() throws IOException {
         write("M.tla", """
                 ---- MODULE M ----

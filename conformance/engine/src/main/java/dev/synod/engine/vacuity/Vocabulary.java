@@ -5,6 +5,7 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.trace.SimilarNames;
@@ -83,11 +84,11 @@ final class Vocabulary {
 
     private Stream<Slip> slipsIn(Expr formula) {
         Map<Position, Slip> slips = new LinkedHashMap<>();
-        Set<Position> texts = new HashSet<>();
+        Set<Position> excused = new HashSet<>();
+        Set<Definition> excusedDefinitions = new HashSet<>();
         Exprs.reach(formula, new HashSet<>(), part -> {
-            if (part instanceof Expr.Call call && call.symbol() instanceof Definition callee && callee.source().builtIn()
-                    && WITH_TEXTS.contains(callee.source().module())) {
-                call.arguments().forEach(argument -> Exprs.reach(argument, new HashSet<>(), inner -> texts.add(inner.position())));
+            if (takesTexts(part) || comparesConstants(part)) {
+                part.parts().forEach(operand -> Exprs.reach(operand, excusedDefinitions, inner -> excused.add(inner.position())));
             } else if (part instanceof Expr.Literal literal && literal.value() instanceof String text && isAlone(text)) {
                 String hint = hint(text);
                 if (!hint.isEmpty()) {
@@ -95,8 +96,19 @@ final class Vocabulary {
                 }
             }
         });
-        slips.keySet().removeAll(texts);
+        slips.keySet().removeAll(excused);
         return slips.values().stream();
+    }
+
+    private static boolean takesTexts(Expr part) {
+        return part instanceof Expr.Call call && call.symbol() instanceof Definition callee && callee.source().builtIn()
+                && WITH_TEXTS.contains(callee.source().module());
+    }
+
+    /** Another configuration may give a constant the string that it is compared with. */
+    private static boolean comparesConstants(Expr part) {
+        return Stream.of(Builtin.EQUAL, Builtin.UNEQUAL, Builtin.IN, Builtin.NOT_IN).anyMatch(part::is) && part.level() == Level.CONSTANT
+                && !Exprs.declared(part).isEmpty();
     }
 
     private boolean isAlone(String text) {
