@@ -336,8 +336,8 @@ class EveryEntryPointTest {
         String implied = fault.id().equals("untranslated-algorithm") ? "semantic-error" : "unlogged-initial-value";
         // The editor also marks the translator's error in the algorithm.
         boolean marked = fault.id().equals("untranslated-algorithm") && column.name().equals("lsp");
-        boolean isGap = column.name().matches("check .*|@ModelCheck|lsp|audit") && Stream.of(FindingKind.values())
-                .anyMatch(kind -> kind.id().equals(fault.id()) && kind.effect(Checked.MODELS, false).isGap());
+        boolean isGap = column.name().matches("check .*|@ModelCheck|lsp|audit") && isGap(fault, Checked.MODELS)
+                || column.name().matches("replay .*|@Conforms") && isGap(fault, Checked.TRACES);
         // The editor's mark for an unknown verdict has an id of its own.
         List<String> ids = isGap && column.name().equals("lsp") ? List.of(expected, "limited-check") : List.of(expected);
         assertThat(idsIn(cell).filter(id -> !id.equals(implied) && !(marked && id.equals("syntax-error")))).as(cell)
@@ -346,6 +346,10 @@ class EveryEntryPointTest {
         boolean refusedByProof = column.name().equals("audit") && fault.id().equals("incomplete-subscript");
         assertThat(said.passed()).as(cell)
                 .isEqualTo(!refusedByProof && !isGap && (!fault.error() || column.lenient().containsKey(fault.id())));
+    }
+
+    private static boolean isGap(Fault fault, Checked checked) {
+        return Stream.of(FindingKind.values()).anyMatch(kind -> kind.id().equals(fault.id()) && kind.effect(checked, false).isGap());
     }
 
     private static Column command(String line) {

@@ -148,8 +148,9 @@ class EveryGoalTest {
         assertThat(said.contains("[" + id + "]")).as(said).isEqualTo(!id.equals("none"));
         assertThat(said.contains("[unused-java-override]")).as(said)
                 .isEqualTo(name.equals("prove") && Files.exists(library(gate).resolve("Lent.class")));
-        boolean isGap = List.of("check", "coverage", "graph", "simulate", "audit").contains(name) && Stream.of(FindingKind.values())
-                .anyMatch(kind -> kind.id().equals(id) && kind.effect(Checked.MODELS, false).isGap());
+        Checked checked = name.equals("replay") ? Checked.TRACES : Checked.MODELS;
+        boolean isGap = List.of("check", "coverage", "graph", "simulate", "audit", "replay").contains(name)
+                && Stream.of(FindingKind.values()).anyMatch(kind -> kind.id().equals(id) && kind.effect(checked, false).isGap());
         assertThat(failed).as(said).isEqualTo(isGap || error && !(EXEMPT.get(name).equals(CHECKING) && id.equals("ignored-conjunct")));
     }
 
