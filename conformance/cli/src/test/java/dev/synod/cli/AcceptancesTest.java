@@ -99,6 +99,7 @@ class AcceptancesTest {
         absent-value ; false ; r' = r ; {r.state} \\cap {"idel"} = {} ; SPECIFICATION Spec INVARIANT F
         absent-value ; false ; r' = r ; r # [key \\in {"state"} |-> "idel"] ; SPECIFICATION Spec INVARIANT F
         absent-value ; false ; r' = r ; x < 2 \\/ r.state = "idel" ; SPECIFICATION Spec INVARIANT Small CONSTRAINT F
+        absent-value ; false ; r' = r ; r.state # "idel" \\/ r.state = "idel" ; SPECIFICATION Spec INVARIANT Small CONSTRAINT F
         dead-branch ; false ; (r' = r \\/ (r.state = "idel" /\\ r' = [state |-> "busy"])) ; x < 4 ; SPECIFICATION Spec INVARIANT F
         incomplete-subscript ; false ; r' = r ; Init /\\ [][Next]_x ; SPECIFICATION F INVARIANT Small
         liveness-under-constraint ; true ; r' = r ; <>(x = 0) ; SPECIFICATION Unfair PROPERTY F CONSTRAINT Low
@@ -343,6 +344,8 @@ class AcceptancesTest {
     @CsvSource(delimiter = ';', textBlock = """
         pc # "critical" ; 1
         pc # "critcal" ; 3
+        ~(pc = "critcal" /\\ pc \\in {"critcal"}) ; 3
+        (IF pc = "idle" THEN "Critical" ELSE "left") = "Critical" => pc = "idle" ; 0
         {pc} \\cap {"critcal"} = {} ; 3
         pc \\in {"idle", "critical", "critically"} ; 0
         """)

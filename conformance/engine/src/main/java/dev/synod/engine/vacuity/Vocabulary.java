@@ -31,9 +31,11 @@ final class Vocabulary {
     private final Set<String> ofConstants;
     /** Where each string or field name is written, in any definition. */
     private final Map<String, Set<Position>> places = new HashMap<>();
+    /** The operands of equations, and the listed elements in tests of membership. */
+    private final Set<Position> compared = new HashSet<>();
 
     /**
-     * A string that is written only once, and is like one that the behaviour has.
+     * A string that no other expression builds, and that is like one that the behaviour has.
      *
      * @param hint the end of a message, which names the other string
      */
@@ -57,6 +59,11 @@ final class Vocabulary {
 
     private void notePlace(Expr part) {
         words(part).forEach(word -> places.computeIfAbsent(word, first -> new HashSet<>()).add(part.position()));
+        if (part.is(Builtin.EQUAL) || part.is(Builtin.UNEQUAL)) {
+            part.parts().forEach(operand -> compared.add(operand.position()));
+        } else if ((part.is(Builtin.IN) || part.is(Builtin.NOT_IN)) && part.parts().get(1).is(Builtin.SET)) {
+            part.parts().get(1).parts().forEach(element -> compared.add(element.position()));
+        }
     }
 
     private static List<String> words(Expr part) {
@@ -73,12 +80,6 @@ final class Vocabulary {
 
     /** Returns the slips that a guard compares with. A string in a larger value is none, since an action may build the same value. */
     Stream<Slip> slipsInGuard(Expr guard) {
-        Set<Position> compared = new HashSet<>();
-        Exprs.reach(guard, new HashSet<>(), part -> {
-            if (part.is(Builtin.EQUAL) || part.is(Builtin.IN) && part.parts().get(1).is(Builtin.SET)) {
-                (part.is(Builtin.EQUAL) ? part : part.parts().get(1)).parts().forEach(operand -> compared.add(operand.position()));
-            }
-        });
         return slipsIn(guard).filter(slip -> compared.contains(slip.literal().position()));
     }
 
@@ -89,7 +90,7 @@ final class Vocabulary {
         Exprs.reach(formula, new HashSet<>(), part -> {
             if (takesTexts(part) || comparesConstants(part)) {
                 part.parts().forEach(operand -> Exprs.reach(operand, excusedDefinitions, inner -> excused.add(inner.position())));
-            } else if (part instanceof Expr.Literal literal && literal.value() instanceof String text && isAlone(text)) {
+            } else if (part instanceof Expr.Literal literal && literal.value() instanceof String text && isBuiltNowhereElse(text)) {
                 String hint = hint(text);
                 if (!hint.isEmpty()) {
                     slips.put(part.position(), new Slip(part, text, hint));
@@ -111,8 +112,10 @@ final class Vocabulary {
                 && !Exprs.declared(part).isEmpty();
     }
 
-    private boolean isAlone(String text) {
-        return !ofConstants.contains(text) && places.getOrDefault(text, Set.of()).size() == 1;
+    /** Outside the initial predicate and the actions, an equation assigns nothing, so copies of a comparison build no value. */
+    private boolean isBuiltNowhereElse(String text) {
+        Set<Position> written = places.getOrDefault(text, Set.of());
+        return !ofConstants.contains(text) && (written.size() == 1 || !strings.contains(text) && compared.containsAll(written));
     }
 
     /** Returns an unknown string that a value is, or has as a component. */
