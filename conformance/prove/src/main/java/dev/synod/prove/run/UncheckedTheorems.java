@@ -47,6 +47,7 @@ final class UncheckedTheorems {
     /** A theorem with a proof gets its verdict from its own module, and so does each theorem of a proof module. */
     private static boolean hasProofElsewhere(ResolvedSpec spec, Step theorem) {
         String home = theorem.position().module();
-        return theorem.proof() != null || home.endsWith("_proof") || home.equals(spec.name());
+        boolean hasProof = theorem.proof() != null && !(theorem.proof() instanceof Step.Omitted);
+        return hasProof || home.endsWith("_proof") || home.equals(spec.name());
     }
 }

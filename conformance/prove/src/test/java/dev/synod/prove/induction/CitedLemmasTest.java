@@ -199,13 +199,14 @@ class CitedLemmasTest {
     /** The false theorem is outside the verdict on the lemmas, so the report must name it. */
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-            LEMMA Grows == \\A n \\in Nat : n + 1 \\in Nat <1> QED OBVIOUS; true
-            LEMMA Starts == x = 0 => Safe BY DEF Safe;                    true
-            THEOREM Spec => []Safe;                                       false
+            LEMMA Grows == \\A n \\in Nat : n + 1 \\in Nat <1> QED OBVIOUS; '';      true
+            LEMMA Starts == x = 0 => Safe BY DEF Safe;                    '';      true
+            LEMMA Starts == x = 0 => Safe BY DEF Safe;                    OMITTED; true
+            THEOREM Spec => []Safe;                                       '';      false
             """)
-    void aTheoremOfTheSpecificationThatIsLeftAloneIsNamed(String statement, boolean isLeftAlone) throws IOException {
+    void aTheoremOfTheSpecificationThatIsLeftAloneIsNamed(String statement, String proof, boolean isLeftAlone) throws IOException {
         module("Count", "EXTENDS Naturals VARIABLE x\nSpec == x = 0 /\\ [][x' = x + 1]_x\nSafe == x < 2\n"
-                + "Invariant == x \\in Nat\nTHEOREM Spec => []Safe");
+                + "Invariant == x \\in Nat\nTHEOREM Spec => []Safe " + proof);
 
         InductionResult result = new ProverFixture().prove(module("Lemmas", "EXTENDS Count\n" + statement), List.of(), each -> { });
 
