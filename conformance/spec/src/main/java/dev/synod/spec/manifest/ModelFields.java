@@ -45,7 +45,7 @@ final class ModelFields {
         return json.fields();
     }
 
-    /** Returns how long a proof takes. Since May 2026, tlaplus/Examples gives a bound in minutes instead. */
+    /** Returns how long a proof takes. A manifest gives a time, or a bound in minutes as tlaplus/Examples does. */
     static Optional<Duration> proofRuntime(LocatedJson proof) {
         LocatedJson minutes = known(proof, Set.of("runtime", "maxRuntimeMinutes")).get("maxRuntimeMinutes");
         return minutes == null ? runtime(required(proof, "runtime"))
