@@ -100,6 +100,7 @@ class AcceptancesTest {
         absent-value ; false ; r' = r ; r # [key \\in {"state"} |-> "idel"] ; SPECIFICATION Spec INVARIANT F
         absent-value ; false ; r' = r ; x < 2 \\/ r.state = "idel" ; SPECIFICATION Spec INVARIANT Small CONSTRAINT F
         absent-value ; false ; r' = r ; r.state # "idel" \\/ r.state = "idel" ; SPECIFICATION Spec INVARIANT Small CONSTRAINT F
+        absent-value ; false ; r' = r ; r # ("state" :> "idel") ; SPECIFICATION Spec INVARIANT F
         dead-branch ; false ; (r' = r \\/ (r.state = "idel" /\\ r' = [state |-> "busy"])) ; x < 4 ; SPECIFICATION Spec INVARIANT F
         incomplete-subscript ; false ; r' = r ; Init /\\ [][Next]_x ; SPECIFICATION F INVARIANT Small
         liveness-under-constraint ; true ; r' = r ; <>(x = 0) ; SPECIFICATION Unfair PROPERTY F CONSTRAINT Low

@@ -26,6 +26,8 @@ final class Vocabulary {
 
     /** The operators of these modules take messages, file names and keys, which no state has. */
     private static final Set<String> WITH_TEXTS = Set.of("TLC", "TLCExt", "IOUtils", "CSV", "Json");
+    /** These operators of the module TLC build ordinary functions. */
+    private static final Set<String> OF_FUNCTIONS = Set.of(":>", "@@");
 
     private final Set<String> strings = new TreeSet<>();
     private final Set<String> ofConstants;
@@ -103,7 +105,7 @@ final class Vocabulary {
 
     private static boolean takesTexts(Expr part) {
         return part instanceof Expr.Call call && call.symbol() instanceof Definition callee && callee.source().builtIn()
-                && WITH_TEXTS.contains(callee.source().module());
+                && WITH_TEXTS.contains(callee.source().module()) && !OF_FUNCTIONS.contains(callee.source().name());
     }
 
     /** Another configuration may give a constant the string that it is compared with. */
