@@ -166,14 +166,31 @@ class HistoryCheckTest {
     }
 
     @Test
+    void aResultOrATimeUnderAnotherNameIsRefused() throws IOException {
+        String calls = """
+                {:process 0 :type :invoke :f :add :value 1 :ts 10} {:process 0 :type :ok :f :add :value 1 :ts 20}
+                {:process 1 :type :invoke :f :remove :ts %d} {:process 1 :type :ok :f :remove :%s 1 :ts 40}
+                """;
+        Path file = folder.resolve("history.edn");
+        assertThat(check("Stack", Files.writeString(file, calls.formatted(30, "value")), 100).lines().getFirst())
+                .contains(": linearizable");
+        for (String field : List.of("result", "vaule", "Value")) {
+            assertThatThrownBy(() -> check("Stack", Files.writeString(file, calls.formatted(30, field)), 100))
+                    .hasMessageContainingAll("history.edn:2", "the field " + field, "expected the field value");
+        }
+        assertThatThrownBy(() -> check("Stack", Files.writeString(file, calls.formatted(5, "value")), 100))
+                .hasMessageContainingAll("history.edn:2", "the field ts", "expected the field time");
+    }
+
+    @Test
     void otherFieldsAreNamedAndTimesMustAgreeWithTheLines() throws IOException {
         String calls = """
-                {:process 0 :type :invoke :f :add :value 1 :time 30} {:process 0 :type :ok :f :add :result false :time 40}
+                {:process 0 :type :invoke :f :add :value 1 :time 30} {:process 0 :type :ok :f :add :worker 7 :time 40}
                 {:process 1 :type :invoke :f :remove :time 10} {:process 1 :type :ok :f :remove :value 1 :time %d}
                 """;
         Path file = folder.resolve("history.edn");
         assertThat(check("Stack", Files.writeString(file, calls.formatted(35)), 100).lines())
-                .anyMatch(line -> line.contains("ignored the fields result;"));
+                .anyMatch(line -> line.contains("ignored the fields worker;"));
         assertThatThrownBy(() -> check("Stack", Files.writeString(file, calls.formatted(20)), 100))
                 .hasMessageContainingAll("history.edn:2", "lines in real-time order");
     }

@@ -44,8 +44,9 @@ public record Operations(String name, List<Call> calls, Map<String, Long> skippe
                 }
             }
             List<String> notes = new ArrayList<>(records.notes());
-            List<Call> calls = RealTime.ordered(paired(entries, name), name, notes::add);
             ignored.removeAll(KNOWN);
+            MisnamedFields.refuse(entries, ignored, name);
+            List<Call> calls = RealTime.ordered(paired(entries, name), name, notes::add);
             if (!ignored.isEmpty()) {
                 notes.add("ignored the fields " + Printable.line(String.join(", ", ignored), 200)
                         + "; arguments and results belong in value");

@@ -144,7 +144,7 @@ final class RealTime {
         }
     }
 
-    private static Optional<BigDecimal> time(JsonNode json) {
+    static Optional<BigDecimal> time(JsonNode json) {
         if (!json.isTextual()) {
             return json.isNumber() && Double.isFinite(json.doubleValue()) ? Optional.of(json.decimalValue()) : Optional.empty();
         } else if (NUMBER.matcher(json.textValue()).matches()) {
