@@ -184,7 +184,10 @@ final class Comparison {
 
     private void compareResult() {
         ResultMatch match = new ResultMatch(expected, outcome);
-        if (expected.result() == ExpectedResult.UNKNOWN) {
+        if (expected.result() == ExpectedResult.UNKNOWN && outcome.kind() != ResultKind.SUCCESS && model.manifest().isPresent()) {
+            differences.add("found " + found() + ", and the manifest's result is \"unknown\". If the failure is intended, write it there");
+            return;
+        } else if (expected.result() == ExpectedResult.UNKNOWN) {
             notes.add("the manifest expects nothing; found " + outcome.kind().label());
         } else if (!match.isOfExpectedKind()) {
             differences.add("expected " + expected.result().label() + ", found " + found());
