@@ -1,6 +1,7 @@
 package dev.synod.check;
 
 import dev.synod.check.expected.ExpectedViolations;
+import dev.synod.spec.analysis.Acceptance;
 import dev.synod.spec.analysis.ModelAnalysis;
 import dev.synod.spec.analysis.ModelFacts;
 import dev.synod.spec.checks.PlusCalTranslation;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 final class Review {
     /** How TLC names a part of a property that it reached through an instance. */
     private static final Pattern POSITION = Pattern.compile("line (\\d+), col (\\d+) .* of module (\\w+)");
+    private static final Pattern CHANGED_VARIABLE = Pattern.compile("The variable (\\S+) was changed");
     private static final Set<ResultKind> DECIDED = Set.of(ResultKind.SUCCESS, ResultKind.SAFETY_FAILURE, ResultKind.DEADLOCK_FAILURE,
             ResultKind.LIVENESS_FAILURE);
 
@@ -121,18 +123,35 @@ final class Review {
                         || finding.kind() == FindingKind.WRONG_LEVEL && finding.refuses()).toList();
     }
 
-    /** Returns a checker's warnings and those of loading. Where both have one kind, those of loading stay, which have places. */
+    /** Returns a checker's warnings and those of loading. Where both have one finding, that of loading stays, which has a place. */
     List<Finding> warnings(Outcome outcome, List<Finding> ofChecker) {
         boolean decided = DECIDED.contains(outcome.kind());
         List<Finding> loaded = findings();
         List<Finding> all = new ArrayList<>(ofChecker);
-        all.replaceAll(found -> algorithms.mapped(Remedies.added(found, model.module())));
-        all.removeIf(warning -> loaded.stream().anyMatch(finding -> finding.kind() == warning.kind()));
+        all.replaceAll(found -> algorithms.mapped(Remedies.added(placed(found), model.module())));
+        all.removeIf(warning -> loaded.stream().anyMatch(finding -> finding.kind() == warning.kind()
+                && (warning.names().isEmpty() || warning.names().equals(finding.names()))));
         loaded.forEach(finding -> all.add(decided && finding.refuses() ? finding.as(Severity.WARNING) : finding));
         if (failure != null && decided) {
             all.add(Finding.of(FindingKind.NOT_ANALYZED, "the model was not checked for misleading results: " + failure()));
         }
         return all;
+    }
+
+    /** Gives TLC's warning about an EXCEPT or an UNCHANGED its place, and the names by which it is accepted. */
+    private Finding placed(Finding warning) {
+        boolean isExcept = warning.kind() == FindingKind.EXCEPT_OUTSIDE_DOMAIN;
+        Matcher variable = CHANGED_VARIABLE.matcher(warning.message());
+        Matcher position = POSITION.matcher(warning.message());
+        if (!isExcept && !(warning.kind() == FindingKind.CHANGED_AND_UNCHANGED && variable.find()) || !position.find()) {
+            return warning;
+        }
+        String module = position.group(3);
+        int line = Integer.parseInt(position.group(1));
+        int column = Integer.parseInt(position.group(2));
+        return facts().map(known -> isExcept ? known.absentAt(module, line, column)
+                : known.changedAt(module, line, column, variable.group(1)))
+                .orElseGet(() -> warning.about(Acceptance.namesOfLine(module, line)));
     }
 
     private Optional<String> spurious() {

@@ -3,7 +3,6 @@ package dev.synod.check;
 import dev.synod.check.vacuity.Union;
 import dev.synod.spec.analysis.Acceptance;
 import dev.synod.spec.analysis.Exercise;
-import dev.synod.spec.finding.Checked;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,7 +38,20 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Vacuity {
 
-    private record Started(VacuityRun run, Future<?> task) { }
+    private record Started(VacuityRun run, Future<?> task) {
+        /** The thread may take a while to notice its interruption, but writes no file once this has returned. */
+        void cancel() {
+            if (!task.isDone()) {
+                run.abandon();
+                task.cancel(true);
+            }
+        }
+    }
+
+    /** A part of one model's analysis. */
+    private interface Work {
+        void run() throws IOException;
+    }
 
     /** Receives each report once its findings have been applied. */
     interface Recorder {
@@ -59,7 +70,7 @@ public final class Vacuity {
     /** The models that are expected to fail, by the same keys as the started ones. They are analyzed only on demand. */
     private final Map<Model, VacuityRun> negatives = new ConcurrentHashMap<>();
     private final Map<VacuityRun, CheckedModel> failedAsExpected = new LinkedHashMap<>();
-    private final Set<Future<?>> tasks = ConcurrentHashMap.newKeySet();
+    private final Set<Started> tasks = ConcurrentHashMap.newKeySet();
     private final List<Recorder> recorders = new CopyOnWriteArrayList<>();
     private volatile boolean stopped;
 
@@ -102,10 +113,7 @@ public final class Vacuity {
     /** Starts on a model, unless it is expected to fail. The review is that of a model that is being run, and not up to date. */
     void begin(OptionedModel model, VacuityRun run, Optional<Review> running) {
         if (enabled && isAnalyzed(model.given())) {
-            Started task = new Started(run, submit(() -> {
-                run.begin(running);
-                return run;
-            }));
+            Started task = submit(run, () -> run.begin(running));
             started.put(model.given(), task);
             started.put(model.model(), task);
         } else if (enabled && isNegative(model.given())) {
@@ -133,19 +141,22 @@ public final class Vacuity {
         return model.refusal().isEmpty() && !generated && (expected == ExpectedResult.SUCCESS || expected == ExpectedResult.UNKNOWN);
     }
 
-    private Future<?> submit(Callable<?> task) {
-        Future<?> future = pool.submit(task);
-        tasks.add(future);
+    private Started submit(VacuityRun run, Work work) {
+        Started task = new Started(run, pool.submit(() -> {
+            work.run();
+            return run;
+        }));
+        tasks.add(task);
         if (stopped) {
-            future.cancel(true);
+            task.cancel();
         }
-        return future;
+        return task;
     }
 
     /** Ends all analyses. */
     void stop() {
         stopped = true;
-        tasks.forEach(task -> task.cancel(true));
+        tasks.forEach(Started::cancel);
     }
 
     /** Adds the findings to some reports. A report that has been through here before gets those that are left now. */
@@ -174,15 +185,16 @@ public final class Vacuity {
         } catch (CancellationException e) {
             report.models().forEach(model -> judged.add(isUnjudged(model) ? VacuityVerdict.stopped(model) : model));
         } finally {
-            tasks.forEach(task -> task.cancel(true));
+            tasks.forEach(Started::cancel);
         }
         return CheckedModels.of(judged, report.duration().plusNanos(System.nanoTime() - start));
     }
 
     /** Returns whether a pass cannot stand without the analysis that was stopped. */
     private boolean isUnjudged(CheckedModel report) {
+        String module = report.model().base().moduleName();
         return hasPassed(report)
-                && (strict || report.warnings().stream().anyMatch(warning -> warning.kind().effect(Checked.MODELS, false).isGap()));
+                && (strict || report.warnings().stream().anyMatch(warning -> Exercise.Gap.ofCheck(warning, module).effect().isGap()));
     }
 
     /** Names the fair actions that the relation lacks, if a model is undecided because no behaviour is fair. */
@@ -205,10 +217,7 @@ public final class Vacuity {
                     && union.lacks(run.readFiles(), gap -> Union.isAboutStep(gap.finding()));
             boolean forProperty = violated.size() == 1 && union.lacks(run.readFiles(), gap -> gap.properties().contains(violated.get(0)));
             if (forSteps || forProperty) {
-                await(submit(() -> {
-                    run.analyzeOnce();
-                    return run;
-                }));
+                await(submit(run, run::analyzeOnce).task());
             }
             if (forSteps) {
                 union.includeSteps(run.member(failed.getValue()), violated);
@@ -287,10 +296,7 @@ public final class Vacuity {
             // The verdict must not depend on how far a brief analysis gets.
             boolean decisive = !strict && union.awaitsCut(member(run));
             if (decisive || (strict ? !keys.isEmpty() : union.awaits(member(run)))) {
-                await(submit(() -> {
-                    run.resume(keys, checked(run), strict || decisive);
-                    return run;
-                }));
+                await(submit(run, () -> run.resume(keys, checked(run), strict || decisive)).task());
                 union.include(member(run));
             }
         }

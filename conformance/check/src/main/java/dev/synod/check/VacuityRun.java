@@ -196,9 +196,14 @@ final class VacuityRun {
         if (exercise.pending().isEmpty()) {
             analysis = null;
         }
-        if (run.search() instanceof Search.Exhaustive && !Thread.currentThread().isInterrupted()) {
+        if (run.search() instanceof Search.Exhaustive) {
             cache.record(ResultCache.Mapper.JSON, exercise);
         }
+    }
+
+    /** Keeps an analysis that was stopped from writing its record later. Another thread calls it. */
+    void abandon() {
+        cache.close();
     }
 
     /** Returns the analysis so far, with those warnings of the check that are about vacuity too. */
@@ -217,14 +222,8 @@ final class VacuityRun {
             gaps.addAll(possibleCuts());
         }
         checked.warnings().stream().filter(finding -> Acceptance.OF_CHECKS.contains(finding.kind()))
-                .forEach(finding -> gaps.add(Exercise.Gap.of(subject(finding), finding)));
+                .forEach(finding -> gaps.add(Exercise.Gap.ofCheck(finding, given.base().moduleName())));
         return new Union.Member(files(), known.with(gaps));
-    }
-
-    /** Returns the name by which a warning is accepted. Those of a search have none on which both model checkers agree. */
-    private String subject(Finding warning) {
-        return warning.kind() == FindingKind.INITIAL_PROPERTY && !warning.names().isEmpty() ? warning.names().get(0)
-                : given.base().moduleName();
     }
 
     private static boolean has(List<Exercise.Gap> gaps, FindingKind kind) {

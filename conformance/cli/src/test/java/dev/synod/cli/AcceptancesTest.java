@@ -41,6 +41,10 @@ class AcceptancesTest {
             Free == ~held
             Stays == [](held => []held)
             Both == Free /\\ [](a = 0)
+            Framed == Free /\\ [][a' = a]_a
+            Frozen == [][held' = held]_<<1>>
+            Unprimed == [][held = held]_held
+            Fixed == 1 < 2
             """;
 
     @TempDir
@@ -102,6 +106,17 @@ class AcceptancesTest {
         absent-value ; false ; r' = r ; r.state # "idel" \\/ r.state = "idel" ; SPECIFICATION Spec INVARIANT Small CONSTRAINT F
         absent-value ; false ; r' = r ; r # ("state" :> "idel") ; SPECIFICATION Spec INVARIANT F
         dead-branch ; false ; (r' = r \\/ (r.state = "idel" /\\ r' = [state |-> "busy"])) ; x < 4 ; SPECIFICATION Spec INVARIANT F
+        initial-property ; false ; r' = r ; Low /\\ [][x' > x]_x ; SPECIFICATION Spec PROPERTY F
+        constant-property ; false ; r' = r ; \\A p \\in 1..2 : p < 3 ; SPECIFICATION Spec INVARIANT F
+        tautology ; false ; r' = r ; Small ; SPECIFICATION Spec PROPERTY Spec
+        changed-and-unchanged ; false ; r' = r ; Init /\\ [][Next \\/ (UNCHANGED x /\\ Next)]_<<x, r>> ; SPECIFICATION F INVARIANT Small
+        vacuous-condition ; false ; r' = r ; x = 2 => <>(x = 9) ; SPECIFICATION Spec PROPERTY F
+        vacuous-condition ; false ; r' = r ; [][x <= x]_x ; SPECIFICATION Spec PROPERTY F
+        vacuous-condition ; false ; r' = r ; \\A a, b \\in 0..3 : x \\in {a, b} => a = a ; SPECIFICATION Spec INVARIANT F
+        vacuous-condition ; false ; r' = r ; r.state = "waiting" => x = 0 ; SPECIFICATION Spec INVARIANT F
+        vacuous-condition ; false ; r' = r ; r = [stat |-> "idle"] => x = 0 ; SPECIFICATION Spec INVARIANT F
+        empty-domain ; false ; r' = r ; \\A s \\in {t \\in {r.state} : t = "Idle"} : x = 0 ; SPECIFICATION Spec INVARIANT F
+        incomplete-subscript ; false ; r' = r ; [][r' = r => x' = x]_r ; SPECIFICATION Spec PROPERTY F
         incomplete-subscript ; false ; r' = r ; Init /\\ [][Next]_x ; SPECIFICATION F INVARIANT Small
         liveness-under-constraint ; true ; r' = r ; <>(x = 0) ; SPECIFICATION Unfair PROPERTY F CONSTRAINT Low
         """)
@@ -126,9 +141,23 @@ class AcceptancesTest {
         {r} \\subseteq [state : {"idle", "idled"}] ; INVARIANT F
         Assert(x < 4, "Idle") ; INVARIANT F
         x = 0 /\\ [][x' > x]_x ; PROPERTY F
+        Init /\\ [][x' > x]_x ; PROPERTY F
+        x = 0 => <>(x = 3) ; PROPERTY F
+        x = 7 => <>(x = 3) ; PROPERTY F
+        r.state = "off" => x = 0 Off == r.state' = "off" ; INVARIANT F
+        [][x' > x => r' = r]_x ; PROPERTY F
+        r.state # "corrupt" ; INVARIANT F
+        TRUE ; INVARIANT F
+        x = x ; INVARIANT F
         """)
     void aFormulaThatOnlyLooksLikeASlipPasses(String formula, String config) throws IOException {
         model("r' = r", formula, "SPECIFICATION Spec " + config);
+        check().ending(0);
+    }
+
+    @Test
+    void unchangedMaySelectTheCaseInWhichAnActionKeepsAValue() throws IOException {
+        model("UNCHANGED r /\\ r' = IF x < 2 THEN r ELSE [state |-> \"busy\"]", "x < 4", "SPECIFICATION Spec INVARIANT F");
         check().ending(0);
     }
 
@@ -171,6 +200,55 @@ class AcceptancesTest {
 
         write("M.cfg", "SPECIFICATION Spec\n" + acceptance);
         assertThat(check().ending(0)).contains("ok, limited");
+    }
+
+    @Test
+    void anAlgorithmThatCannotBeTranslatedIsNotPassedOver() throws IOException {
+        module("(* --algorithm M { variable x = 0; { only: x := 1; x := 2; assert x = 0 } } *)\nASSUME TRUE");
+        write("M.cfg", "");
+        write("M.cfg", comment("untranslated-algorithm", check().ending(3)));
+        assertThat(check().ending(0)).contains("ok, limited");
+    }
+
+    @Test
+    void aTruthValueInLowerCaseIsASlipUnlessAConstantHasItsName() throws IOException {
+        String body = "VARIABLE x\nInit == x = 0\nNext == x' = IF Faulty = TRUE THEN 9 ELSE 1\nLow == x < 2";
+        module("CONSTANT Faulty\n" + body);
+        write("M.cfg", "CONSTANT Faulty = true INIT Init NEXT Next INVARIANT Low");
+        assertThat(check().ending(3)).contains("Write TRUE", "accept misspelt-value Faulty: REASON");
+        write("M.cfg", "CONSTANT Faulty = {true} INIT Init NEXT Next INVARIANT Low");
+        module("CONSTANT Faulty\n" + body.replace("Faulty = TRUE", "TRUE \\in Faulty"));
+        assertThat(check().ending(3)).contains("[misspelt-value]");
+
+        module("CONSTANTS Faulty, true\n" + body);
+        write("M.cfg", "CONSTANTS Faulty = true true = true INIT Init NEXT Next INVARIANT Low");
+        check().ending(0);
+    }
+
+    @Test
+    void aViolationFailsAlthoughTheManifestKnowsNoResult() throws IOException {
+        write("manifest.json", ("{'sources':[],'authors':[],'tags':[],'modules':[{'path':'M.tla','features':[],'models':["
+                + "{'path':'M.cfg','runtime':'00:00:01','mode':'exhaustive search','result':'unknown'}]}]}").replace('\'', '"'));
+        model("r' = r", "x < 4", "SPECIFICATION Spec INVARIANT F");
+        check().ending(0);
+        model("r' = r", "x < 2", "SPECIFICATION Spec INVARIANT F");
+        assertThat(check().ending(1)).contains("the manifest's result is \"unknown\"");
+    }
+
+    @Test
+    void aMisspeltStringIsFoundInAModelThatTheAnalysisCannotSearch() throws IOException {
+        write("start.json", "{\"n\": 0}");
+        write("M.cfg", "INIT Init NEXT Next INVARIANT Safe");
+        write("M.tla", """
+                ---- MODULE M ----
+                EXTENDS Naturals, Json
+                VARIABLES n, state
+                Init == n = JsonDeserialize("start.json").n /\\ state = "idle"
+                Next == n' = 1 /\\ state' = "critical"
+                Safe == state = "critcal" => n = 0
+                ====
+                """);
+        assertThat(check().ending(3)).contains("[vacuity-undecided]", "(is \"critical\" meant?)");
     }
 
     @Test
@@ -342,6 +420,35 @@ class AcceptancesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"initial-property, --property, Framed", "vacuous-condition, --property, Frozen", "vacuous-condition, --property, Unprimed",
+        "constant-property, --property, Fixed", "constant-property, --invariant, Fixed"})
+    void aPropertyThatCannotFailMakesATraceUnknown(String id, String option, String name) throws IOException {
+        isUnknownUntilAccepted(id, List.of(step("p", "Take")), option, name);
+    }
+
+    private CommandRun replayTake(String body, String... options) throws IOException {
+        Path trace = write("run.ndjson", (HEADER + "\n{'n':1," + step("p", "Take") + "}\n{'end':true,'events':1}\n").replace('\'', '"'));
+        List<Object> arguments = new ArrayList<>(List.of("replay", trace, "--spec", module(body)));
+        arguments.addAll(List.of(options));
+        return CommandRun.of(arguments);
+    }
+
+    @Test
+    void aMisspeltFieldOfAVariableThatIsNotLoggedMakesATraceUnknown() throws IOException {
+        String body = "VARIABLE r\nInit == r = [count |-> 0]\nTake == r' = [r EXCEPT !.%s = 1]\nNext == Take\nSafe == r.count = 0";
+        replayTake(body.formatted("count"), "--invariant", "Safe").ending(1);
+        assertThat(replayTake(body.formatted("cuont"), "--invariant", "Safe").ending(3)).contains("except-outside-domain cuont: REASON");
+    }
+
+    @Test
+    void anAcceptedStringOfATraceExcusesNoOther() throws IOException {
+        String body = "VARIABLE pc\nInit == pc = \"idle\"\nTake == pc' = \"critical\"\nNext == Take\nSafe == pc # \"Idle\"";
+        String[] options = {"--invariant", "Safe", "--accept", "absent-value Idle: an earlier version had it"};
+        replayTake(body, options).ending(0);
+        assertThat(replayTake(body + " /\\ pc # \"critcal\"", options).ending(3)).contains("absent-value critcal: REASON");
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
         pc # "critical" ; 1
         pc # "critcal" ; 3
@@ -351,10 +458,9 @@ class AcceptancesTest {
         pc \\in {"idle", "critical", "critically"} ; 0
         """)
     void aMisspeltStringInAnInvariantMakesATraceUnknown(String invariant, int status) throws IOException {
-        Path module = module("VARIABLE pc\nInit == pc = \"idle\"\nTake == pc' = \"critical\"\nNext == Take\nSafe == " + invariant);
-        Path trace = write("run.ndjson", (HEADER + "\n{'n':1," + step("p", "Take") + "}\n{'end':true,'events':1}\n").replace('\'', '"'));
+        String body = "VARIABLE pc\nInit == pc = \"idle\"\nTake == pc' = \"critical\"\nNext == Take\nSafe == " + invariant;
 
-        String output = CommandRun.of(List.of("replay", trace, "--spec", module, "--invariant", "Safe")).ending(status);
+        String output = replayTake(body, "--invariant", "Safe").ending(status);
 
         assertThat(output.contains("(is \"critical\" meant?)")).isEqualTo(status == 3);
     }
@@ -500,6 +606,26 @@ class AcceptancesTest {
                     .isEqualTo(strict && !open.isEmpty() ? 3 : 0);
             assertThat(run.all().contains("[unlogged-variable]")).as("seed %d", SEED).isEqualTo(!open.isEmpty());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        initial-property ; Spec => Finished
+        initial-property ; Spec => pc = "idle"
+        absent-value ; Spec => [](pc # "critcal")
+        absent-value ; ASSUME Spec PROVE [](pc # "critcal")
+        """)
+    void aTheoremThatASlipMakesTrueIsUnknownUntilItIsAccepted(String id, String theorem) throws IOException {
+        String body = """
+                VARIABLE pc
+                Spec == pc = "idle" /\\ [][pc' = "critical"]_pc
+                Finished == pc # "critical"
+                Invariant == pc \\in {"idle", "critical"}
+                THEOREM %s
+                """.formatted(theorem);
+        List<Object> prove = List.of("prove", module(body));
+        module(body + comment(id, CommandRun.of(prove).ending(3)));
+        assertThat(CommandRun.of(prove).ending(0)).contains("accepted as " + id);
     }
 
     @Test

@@ -157,7 +157,7 @@ class ConstantOptionTest {
     void anAcceptanceHoldsForAllValuesAndIsNotObsoleteForOthers() throws IOException {
         Path module = folder.resolve("Ring.tla");
         Files.writeString(module, Files.readString(module).replace("at' \\in Node", "at' \\in [<<Node>> EXCEPT ![N] = Node][1]"));
-        String acceptance = "\\* synod: accept except-outside-domain Ring: ";
+        String acceptance = "\\* synod: accept except-outside-domain Next `[<<Node>> EXCEPT ![N] = Node]`: ";
         assertThat(check("N=1+1", "--engine", "synod").ending(3)).contains(acceptance);
 
         Files.writeString(folder.resolve("Ring.cfg"), acceptance + "it is meant\n", StandardOpenOption.APPEND);

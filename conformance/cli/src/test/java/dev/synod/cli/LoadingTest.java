@@ -64,11 +64,11 @@ class LoadingTest {
             assertThat(model.get("upToDate").asBoolean()).isEqualTo(cached);
             assertThat(model.at("/findings/0").toString()).contains("\"id\":\"constant-property\"", "\"line\":2", "\"remedy\":\"State");
             assertThat(JSON.readTree(folder.resolve("out.sarif").toFile()).at("/runs/0/results/0").toString())
-                    .contains("constant-property", "warning", "Gate.cfg", "\"startLine\":2");
+                    .contains("constant-property", "error", "Gate.cfg", "\"startLine\":2");
             assertThat(folder.resolve("xml").toFile().listFiles()[0]).content().contains("[constant-property]");
         }
         assertThat(JSON.readTree(synod("replay @run.txt --spec @Gate.tla --cfg @Gate.cfg --json").out()).findValuesAsText("id"))
-                .containsExactly("unlogged-initial-value", "constant-property");
+                .containsExactly("constant-property");
     }
 
     @Tag("sweep")

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An accepted log says what its mapping did not check, and tampering shows what it would miss. */
 class LogStrengthTest {
@@ -95,6 +97,65 @@ class LogStrengthTest {
         replay(mapping.formatted("filled"), log).ending(1);
         assertThat(replay(mapping.formatted("fillde"), log).ending(3)).contains("\"names\" has \"filled\"");
         replay(mapping.formatted("drained"), log).ending(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '"', textBlock = """
+        {'/kind':'card'} ; 1 ;
+        {'/knid':'card'} ; 3 ; knid
+        {'/kind':'Card'} ; 3 ; Card
+        {'/kind':['cash','crad']} ; 3 ; crad
+        {'/n':'2'} ; 3 ; 2
+        {'/e':'Fill'} ; 3 ; Fill
+        {'/kind':'wire'} ; 0 ;
+        {'/kind':'cards'} ; 0 ;
+        {'/at':'node2'} ; 0 ;
+        """)
+    void aConditionThatNearlyFitsTheLogIsUnknownUntilItIsAccepted(String condition, int status, String word) throws IOException {
+        String mapping = "'constants':{'Most':9},'action':{'at':'/e','names':{'put':'Fill'}},'arguments':{'Fill':{'n':'/n'}},"
+                + "'checks':[{'expr':'level','at':'/level','when':" + condition + "}],'ignore':['']";
+        String log = "{'e':'put','n':1,'kind':'cash','at':'node1','level':1}|{'e':'put','n':2,'kind':'card','at':'node1','level':5}";
+        String output = replay(mapping, log).ending(status);
+        if (status == 3) {
+            assertThat(output).contains("unmatched-selector " + word + ": REASON");
+            replay(mapping, log, "--accept", "unmatched-selector " + word + ": other logs have it").ending(0);
+        }
+    }
+
+    @Test
+    void aRuleThatAnEarlierOneHidesIsNotOk() throws IOException {
+        String general = "{'when':{'/e':'Fill'},'steps':['Fill']}";
+        String special = "{'when':{'/e':'Fill','/n':2},'steps':[{'action':'Fill','checks':['level = 5']}]}";
+        String log = "{'e':'Fill','n':2}";
+        replay(FIXED + "'rules':[" + special + "," + general + "]", log).ending(1);
+        assertThat(replay(FIXED + "'rules':[" + general + "," + special + "]", log).ending(3)).contains("takes all its lines");
+    }
+
+    @Test
+    void aMisspeltPointerOfAConstantIsNotOkDespiteItsDefault() throws IOException {
+        String mapping = STEPS + "'constants':{'Most':{'#first':'/%s','else':9}},'ignore':['']";
+        String log = "{'e':'Fill','n':2,'limit':1}";
+        replay(mapping.formatted("limit"), log).ending(1);
+        assertThat(replay(mapping.formatted("limt"), log).ending(3)).contains("some have the key limit");
+        replay(mapping.formatted("capacity"), log).ending(0);
+    }
+
+    @Test
+    void aCheckOfAStepThatLacksItsPrimeIsNotOk() throws IOException {
+        assertThat(replay(FIXED + "'checks':[{'before':true,'expr':'level = level'}]", "{'e':'Fill','n':2}").ending(3))
+                .contains("is a prime missing?");
+    }
+
+    @Test
+    void aMisspeltStringInACheckIsNotOk() throws IOException {
+        Files.writeString(folder.resolve("Door.tla"), "---- MODULE Door ----\nVARIABLE door\nInit == door = \"shut\"\n"
+                + "Push == door' = \"open\"\nNext == Push\n====");
+        for (List<String> row : List.of(List.of("door # ~open~", "1"), List.of("door # ~opne~", "3"), List.of("how # ~opne~", "0"))) {
+            Path mapping = write("m.json", "{'format':'synod-mapping/1','action':'/e','let':{'how':'/how'},'checks':['"
+                    + row.getFirst().replace("~", "\\'") + "'],'ignore':['']}");
+            CommandRun.of(List.of("replay", write("run.log", "{'e':'Push','how':'hard'}"), "--incomplete", "--mapping", mapping,
+                    "--spec", folder.resolve("Door.tla"))).ending(Integer.parseInt(row.getLast()));
+        }
     }
 
     @Test

@@ -150,7 +150,8 @@ class EveryGoalTest {
                 .isEqualTo(name.equals("prove") && Files.exists(library(gate).resolve("Lent.class")));
         Checked checked = name.equals("replay") ? Checked.TRACES : Checked.MODELS;
         boolean isGap = List.of("check", "coverage", "graph", "simulate", "audit", "replay").contains(name)
-                && Stream.of(FindingKind.values()).anyMatch(kind -> kind.id().equals(id) && kind.effect(checked, false).isGap());
+                && Stream.of(FindingKind.values())
+                        .anyMatch(kind -> kind.id().equals(id) && kind.effect(checked, id.equals("constant-property")).isGap());
         assertThat(failed).as(said).isEqualTo(isGap || error && !(EXEMPT.get(name).equals(CHECKING) && id.equals("ignored-conjunct")));
     }
 

@@ -5,6 +5,7 @@ import dev.synod.replay.result.Coverage;
 import dev.synod.replay.result.Unlogged;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
+import dev.synod.spec.finding.Finding;
 import dev.synod.trace.EventDetails;
 import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.LoggedHeader;
@@ -622,6 +623,11 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
     @Override
     public List<String> uncheckedMessages() {
         return List.copyOf(setup.remarks().messages);
+    }
+
+    @Override
+    public List<Finding> slipsInChecks() {
+        return setup.usual.slipsInChecks();
     }
 
     @Override

@@ -26,7 +26,9 @@ final class MappingFindings {
                 case VALUE_FROM_LOG -> FindingKind.VALUE_FROM_LOG;
                 case UNMATCHED_SELECTOR -> FindingKind.UNMATCHED_SELECTOR;
             };
-            findings.add(Finding.of(kind, new Place(gap.mapping(), gap.line(), 0), gap.message(), ""));
+            Finding found = Finding.of(kind, new Place(gap.mapping(), gap.line(), 0), gap.message(),
+                    gap.slip().isEmpty() ? "" : "Correct it");
+            findings.add(gap.slip().isEmpty() ? found : found.aboutText(gap.slip()));
             others.remove(gap.message());
         }
         findings.addAll(0, Finding.each(FindingKind.INPUT_WARNING, others));

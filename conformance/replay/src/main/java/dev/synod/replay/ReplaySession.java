@@ -35,6 +35,7 @@ import dev.synod.replay.search.TraceSearch;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.replay.values.Encoding;
+import dev.synod.spec.finding.Finding;
 import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceFormatException;
@@ -334,6 +335,11 @@ final class ReplaySession implements SpecSession, UncheckedMessages {
     @Override
     public List<String> uncheckedMessages() {
         return search.reader().sends().notes();
+    }
+
+    @Override
+    public List<Finding> slipsInChecks() {
+        return search.reader().checks().slips();
     }
 
     @Override

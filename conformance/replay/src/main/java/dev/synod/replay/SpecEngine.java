@@ -1,7 +1,7 @@
 package dev.synod.replay;
 
 import dev.synod.engine.model.Plan;
-import dev.synod.engine.vacuity.MisspeltStrings;
+import dev.synod.engine.vacuity.WrittenSlips;
 import dev.synod.replay.analysis.CoveragePoints;
 import dev.synod.replay.analysis.Footprints;
 import dev.synod.replay.analysis.Independence;
@@ -19,6 +19,7 @@ import dev.synod.replay.specification.MappedNames;
 import dev.synod.replay.specification.SpecLoader;
 import dev.synod.replay.specification.VariantShapes;
 import dev.synod.spec.analysis.ModuleComments;
+import dev.synod.spec.config.Configuration.Keyword;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Level;
@@ -74,8 +75,8 @@ final class SpecEngine {
         this.limits = limits;
         this.choice = choice;
         this.properties = properties(choice);
-        this.notes = Stream.of(LoadRequests.notHonoured(specification.configuration()), specification.notes(), unjudged(),
-                initialProperties(), misspeltStrings()).flatMap(List::stream).toList();
+        this.notes = Stream.of(LoadRequests.notHonoured(specification.configuration()), specification.notes(), unjudged(), slips())
+                .flatMap(List::stream).toList();
         this.places = coverage ? new CoveragePoints(specification) : null;
     }
 
@@ -126,18 +127,20 @@ final class SpecEngine {
     }
 
     /** Loading has reported those of the configuration. */
-    private List<Finding> initialProperties() {
-        List<String> configured = specification.configuration().properties().properties();
-        return choice.properties().stream()
-                .filter(name -> !configured.contains(name) && property(choice, name, "property").level() != Level.CONSTANT)
-                .flatMap(name -> specification.formulas()
-                        .initialOnly(name, property(choice, name, "property").body(), "name it as an invariant").stream())
-                .toList();
+    private List<Finding> ineffective(Keyword keyword, List<String> chosen, List<String> configured) {
+        return chosen.stream().filter(name -> !configured.contains(name)).flatMap(name -> specification.formulas()
+                .ineffective(keyword, name, property(choice, name, "property").body(), "name it as an invariant").stream()).toList();
     }
 
-    private List<Finding> misspeltStrings() {
-        return properties.stream().flatMap(judged -> MisspeltStrings.inProperty(specification.loaded(), judged.name(),
-                property(choice, judged.name(), "property").body(), specification::mayHaveString).stream()).toList();
+    private List<Finding> slips() {
+        PropertyChoice configured = specification.configuration().properties();
+        List<Finding> found = new ArrayList<>(ineffective(Keyword.INVARIANT, choice.invariants(), configured.invariants()));
+        found.addAll(ineffective(Keyword.PROPERTY, choice.properties(), configured.properties()));
+        WrittenSlips slips = specification.slips();
+        properties.forEach(judged -> found.addAll(
+                slips.inProperty(judged.name(), property(choice, judged.name(), "property").body(), specification::mayHaveString)));
+        found.addAll(slips.inActions(specification::isInHeader));
+        return found;
     }
 
     private List<Finding> unjudged() {

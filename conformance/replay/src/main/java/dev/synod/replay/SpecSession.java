@@ -4,6 +4,7 @@ import dev.synod.replay.result.Coverage;
 import dev.synod.replay.result.Unlogged;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
+import dev.synod.spec.finding.Finding;
 import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.TraceEnding;
 import dev.synod.trace.TraceFormatException;
@@ -59,6 +60,11 @@ public interface SpecSession {
     /** Returns what must be equal for a copy to be {@linkplain #join joined}: the line that is half taken, or null. */
     default @Nullable Object unfinishedLine() {
         return null;
+    }
+
+    /** Returns the slips in the checks of the events so far. */
+    default List<Finding> slipsInChecks() {
+        return List.of();
     }
 
     /** Returns warnings on the events so far, given the verdict. */

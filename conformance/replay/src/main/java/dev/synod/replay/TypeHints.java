@@ -27,6 +27,7 @@ final class TypeHints {
         if (verdict.exitCode() == 0 && session instanceof UncheckedMessages messages) {
             findings.addAll(Finding.each(FindingKind.UNCHECKED_FIELD, messages.uncheckedMessages()));
         }
+        findings.addAll(verdict.exitCode() == 0 ? session.slipsInChecks() : List.of());
         return findings;
     }
 

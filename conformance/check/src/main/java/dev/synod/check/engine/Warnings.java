@@ -5,6 +5,7 @@ import dev.synod.engine.compile.Anomalies;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.search.QueueCheck;
 import dev.synod.engine.search.SymmetricLiveness;
+import dev.synod.engine.vacuity.StepSlips;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.ValueText;
@@ -32,13 +33,11 @@ final class Warnings {
     static List<Finding> of(Model model, Configuration configuration, Anomalies met) {
         List<Finding> all = new ArrayList<>();
         ResolvedSpec spec = model.engine().spec();
-        met.changed().forEach((at, variable) -> all.add(Finding.of(FindingKind.CHANGED_AND_UNCHANGED, Place.of(at),
-                "the variable " + model.engine().variables().get(variable).name()
-                        + " is changed and also UNCHANGED, so the step is not taken",
-                "Remove it from UNCHANGED if the action should change it")));
-        met.absent().forEach((at, key) -> all.add(Finding.of(FindingKind.EXCEPT_OUTSIDE_DOMAIN, Place.of(at),
-                "EXCEPT has no effect, because " + ValueText.brief(key) + " is not in the domain",
-                "Correct the field or index, or add the entry with @@")));
+        if (!met.changed().isEmpty() || !met.absent().isEmpty()) {
+            StepSlips slips = new StepSlips(spec, configuration);
+            met.changed().forEach((at, variable) -> all.add(slips.changedAt(at, model.engine().variables().get(variable).name())));
+            met.absent().forEach((at, key) -> all.add(slips.absentAt(at, ValueText.brief(key))));
+        }
         met.undefined().forEach((at, error) -> all.add(Finding.of(FindingKind.UNDEFINED_ELEMENT, Place.of(at),
                 "the expression is undefined for an element or a disjunct (" + error + "). Another one decides, but TLC can fail here",
                 "Correct it, or exclude that case with IF")));

@@ -8,13 +8,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * The recorded analysis of one model, from before other models and acceptances are considered. A file that cannot be read counts as none.
- *
- * @param inputs the hash of all that the model depends on
- */
+/** The recorded analysis of one model, before other models and acceptances are considered. An unreadable file counts as none. */
 @NullMarked
-public record ExerciseCache(Path file, String inputs) {
+public final class ExerciseCache {
+    private final Path file;
+    private final String inputs;
+    private boolean closed;
+
+    /** Takes the hash of all that the model depends on. */
+    public ExerciseCache(Path file, String inputs) {
+        this.file = file;
+        this.inputs = inputs;
+    }
 
     /** Returns what is recorded for these inputs. */
     public Optional<Exercise> find(ObjectMapper json) {
@@ -26,9 +31,16 @@ public record ExerciseCache(Path file, String inputs) {
         }
     }
 
-    /** Records an analysis. */
-    public void record(ObjectMapper json, Exercise exercise) throws IOException {
-        OutputFile.write(file, json.writeValueAsBytes(new Entry(inputs, exercise)));
+    /** Records an analysis, unless this is closed. */
+    public synchronized void record(ObjectMapper json, Exercise exercise) throws IOException {
+        if (!closed) {
+            OutputFile.write(file, json.writeValueAsBytes(new Entry(inputs, exercise)));
+        }
+    }
+
+    /** Waits for a record that is being written. None is written afterwards. */
+    public synchronized void close() {
+        closed = true;
     }
 
     /** The content of the file. */

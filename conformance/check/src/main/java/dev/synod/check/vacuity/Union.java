@@ -93,7 +93,7 @@ public final class Union {
     /** Returns whether a longer search of a model may change a finding that is not accepted, of this or another model. */
     public boolean awaits(Member member) {
         Set<String> pending = pending(member).stream().map(member.files()::qualified).collect(Collectors.toSet());
-        if (pending.stream().anyMatch(key -> key.endsWith(" " + Exercise.FAIR_STEP))) {
+        if (pending.stream().anyMatch(key -> key.endsWith(" " + Exercise.FAIR_STEP) || key.endsWith(" " + Exercise.EXEMPT_STEP))) {
             return true;
         }
         return !pending.isEmpty() && members.stream().anyMatch(other -> other.exercise().gaps().stream()
@@ -190,9 +190,9 @@ public final class Union {
             // A model that restricts the order of steps has one such finding for each fair action of a definition.
             return gap.subject();
         }
-        if (Acceptance.OF_CHECKS.contains(gap.finding().kind()) && gap.effect().isGap()) {
-            // The model checkers differ in how many of these they report, and an acceptance must hold for both.
-            return gap.subject();
+        if (gap.key().isEmpty() && gap.effect().isGap()) {
+            // No acceptance could tell such findings apart, and the model checkers differ in how many they report for one text.
+            return List.of(gap.subject(), gap.part());
         }
         return gap.key().isEmpty() ? gap.finding().place() : gap.key();
     }

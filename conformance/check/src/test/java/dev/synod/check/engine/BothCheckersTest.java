@@ -90,7 +90,7 @@ class BothCheckersTest {
             INVARIANT F ; "0" \\notin {x} \\cup {f.a} ; EVALUATION_ERROR ; ; cannot be compared
             INVARIANT F ; {x, 7} # {"a", "b"} ; EVALUATION_ERROR ; ; cannot be compared
             INVARIANT F ; {"a"} \\ (0..x) # {} ; EVALUATION_ERROR ; ; cannot be compared
-            NEXT F ; Next \\/ (x' = "a" /\\ UNCHANGED vars) ; EVALUATION_ERROR ; ; UNCHANGED vars
+            NEXT F ; Next \\/ (x' = "a" /\\ UNCHANGED vars) ; EVALUATION_ERROR ; changed-and-unchanged ; UNCHANGED vars
             NEXT F ; x' = x /\\ f' = {<<x>>, <<"a">>} ; EVALUATION_ERROR ; ;
             NEXT F ; x' = x /\\ f' = P \\cup {x} /\\ "none" \\in [a : {x}] \\cup {"none"} ; SUCCESS ; ;
             NEXT F ; Add("c") \\/ (x' = 2 /\\ UNCHANGED vars) ; SUCCESS ; changed-and-unchanged except-outside-domain ;
@@ -155,6 +155,11 @@ class BothCheckersTest {
         compare(ModelChecker.TLC);
     }
 
+    /** These warnings of TLC get a place and the engine's words. */
+    private static boolean isPlaced(Finding found) {
+        return found.kind() == FindingKind.CHANGED_AND_UNCHANGED || found.kind() == FindingKind.EXCEPT_OUTSIDE_DOMAIN;
+    }
+
     private void compare(ModelChecker checker) throws IOException, InterruptedException {
         List<String[]> rows = COMPARED.lines().map(line -> line.split(" *; *", -1)).toList();
         List<Model> models = new ArrayList<>();
@@ -171,7 +176,7 @@ class BothCheckersTest {
             boolean foundByEngine = details.toolVersion().equals(EngineRunner.TOOL)
                     || row[2].equals("EVALUATION_ERROR") && report.notes().toString().contains("the engine's error is not confirmed");
             assertThat(foundByEngine).as(row[1] + report.notes()).isEqualTo(checker != ModelChecker.TLC);
-            assertThat(report.warnings().stream().filter(found -> details.warnings().contains(found.toString()))
+            assertThat(report.warnings().stream().filter(found -> details.warnings().contains(found.toString()) || isPlaced(found))
                     .map(found -> found.kind().id()).sorted().distinct()
                     .collect(Collectors.joining(" "))).as(row[1]).isEqualTo(row[3]);
             assertThat(cause(report)).as(row[1]).contains(row[4].split(" & ", -1));

@@ -11,6 +11,7 @@ import dev.synod.engine.model.Views;
 import dev.synod.engine.search.ModelSearch;
 import dev.synod.engine.search.ReductionSearch;
 import dev.synod.engine.vacuity.ModelVacuity;
+import dev.synod.engine.vacuity.StepSlips;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.spec.analysis.ModelFacts;
@@ -50,6 +51,7 @@ final class ResolvedFacts implements ModelFacts {
     private final Formulas formulas;
     private final ResolvedSpec spec;
     private final List<Finding> findings = new ArrayList<>();
+    private final StepSlips slips;
     private final boolean liveness;
 
     ResolvedFacts(ModuleSource source, Configuration given, Path folder) {
@@ -65,6 +67,8 @@ final class ResolvedFacts implements ModelFacts {
         if (findings.stream().noneMatch(Finding::refuses)) {
             findings.addAll(ProcessIdentifiers.shared(spec, () -> ModelLoader.of(source, configuration).engine()));
         }
+        slips = new StepSlips(spec, configuration);
+        findings.addAll(slips.written());
         randomConstant(plain).ifPresent(doubt -> findings.add(Finding.of(FindingKind.RANDOM_CONSTANT, doubt)));
         liveness = formulas.hasLiveness();
     }
@@ -103,6 +107,16 @@ final class ResolvedFacts implements ModelFacts {
     @Override
     public boolean checksLiveness() {
         return liveness;
+    }
+
+    @Override
+    public Finding absentAt(String module, int line, int column) {
+        return slips.absentAt(new Position(module, line, column, line, column), "a field or index");
+    }
+
+    @Override
+    public Finding changedAt(String module, int line, int column, String variable) {
+        return slips.changedAt(new Position(module, line, column, line, column), variable);
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.synod.spec.resolved.Symbol;
 import dev.synod.trace.SimilarNames;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -72,9 +73,18 @@ public final class Assignments {
         Configuration given = request.configuration();
         Map<String, TlaValue> values = new LinkedHashMap<>(given.values());
         values.entrySet().removeIf(entry -> isIgnored(entry.getKey(), entry.getValue()));
+        values.forEach(this::reportTruthValue);
         Map<String, String> substitutions = new LinkedHashMap<>(given.substitutions());
         substitutions.entrySet().removeIf(entry -> isInvalid(entry.getKey(), entry.getValue()));
         return new Configuration(given.file(), values, substitutions, given.within().stream().filter(this::fits).toList(), given.names());
+    }
+
+    /** A model value differs from TRUE and from FALSE without an error. It is meant if a constant has its name. */
+    private void reportTruthValue(String name, TlaValue value) {
+        modelValuesIn(value).filter(word -> word.matches("(?i)true|false") && !plain.names().containsKey(word)).findFirst()
+                .ifPresent(word -> found.add(Finding.of(FindingKind.MISSPELT_VALUE, request.placeOf(name),
+                        "in the value of " + name + ", " + word + " is a model value, and not a truth value",
+                        "Write " + word.toUpperCase(Locale.ROOT)).about(List.of(name))));
     }
 
     private boolean isIgnored(String name, TlaValue value) {

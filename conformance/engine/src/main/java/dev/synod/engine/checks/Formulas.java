@@ -121,29 +121,48 @@ public record Formulas(ResolvedSpec spec, LoadRequest request) {
         if (wrongLevel.isPresent()) {
             return wrongLevel;
         } else if (keyword == Keyword.SPECIFICATION) {
-            return Conjuncts.safetyAssumption(formula).map(conjunct -> ignored(name, conjunct)).or(() -> subscript(formula));
+            return Conjuncts.safetyAssumption(formula).map(conjunct -> ignored(name, conjunct)).or(() -> subscript(name, formula));
         } else if (!invariant && keyword != Keyword.PROPERTY) {
             return Optional.empty();
-        } else if (isConstant(formula)) {
-            return Optional.of(Finding.of(FindingKind.CONSTANT_PROPERTY, request.placeOf(keyword, name),
-                    (invariant ? "the invariant " : "the property ") + name + " is a constant-level formula: it mentions no variable, so it"
-                            + " checks nothing about the " + (invariant ? "states" : "behaviours"),
-                    "State facts about constants with ASSUME"));
         }
-        return invariant ? Optional.empty() : checkProperty(name, formula);
+        return ineffective(keyword, name, formula, "list it under INVARIANT")
+                .or(() -> invariant ? Optional.empty() : tautology(name, formula));
     }
 
-    private Optional<Finding> subscript(Expr specification) {
+    /**
+     * Returns the finding about an invariant or property whose form keeps it from checking the behaviours.
+     *
+     * @param asInvariant how the user makes a state predicate an invariant
+     */
+    public Optional<Finding> ineffective(Keyword keyword, String name, Expr formula, String asInvariant) {
+        boolean invariant = keyword == Keyword.INVARIANT;
+        if (!isConstant(formula)) {
+            return invariant ? Optional.empty() : initialOnly(name, formula, asInvariant);
+        }
+        Finding constant = Finding.of(FindingKind.CONSTANT_PROPERTY, request.placeOf(keyword, name),
+                (invariant ? "the invariant " : "the property ") + name + " is a constant-level formula: it mentions no variable, so it"
+                        + " checks nothing about the " + (invariant ? "states" : "behaviours"), "State facts about constants with ASSUME");
+        // TRUE is how a user turns a property off, so it is no evidence of a slip.
+        return Optional.of(isTrue(formula) ? constant : constant.about(List.of(name)));
+    }
+
+    private static boolean isTrue(Expr formula) {
+        return formula.is(Builtin.TRUE) || formula instanceof Expr.Call call && call.symbol() instanceof Definition named
+                        && named.kind() == Definition.Kind.OPERATOR && !named.source().builtIn() && isTrue(named.body());
+    }
+
+    private Optional<Finding> subscript(String name, Expr specification) {
         return Conjuncts.of(specification).stream().filter(conjunct -> conjunct.is(Builtin.ALWAYS))
                 .map(always -> Conjuncts.of(always.parts().get(0)).get(0)).filter(step -> step.is(Builtin.BOX_ACTION)).findFirst()
                 .map(step -> step.parts().get(1)).flatMap(subscript -> {
-                    List<Symbol> lacking = new ArrayList<>(spec.variables());
-                    lacking.removeAll(Exprs.declared(subscript));
+                    Set<Symbol.Declared> listed = Exprs.declared(subscript);
+                    String lacking = spec.variables().stream().filter(variable -> !listed.contains(variable)).map(Symbol::name)
+                            .collect(Collectors.joining(", "));
                     return lacking.isEmpty() ? Optional.empty() : Optional.of(Finding.of(FindingKind.INCOMPLETE_SUBSCRIPT,
-                            Place.of(subscript.position()), "the subscript lacks "
-                                    + lacking.stream().map(Symbol::name).collect(Collectors.joining(", "))
+                            Place.of(subscript.position()), "the subscript lacks " + lacking
                                     + ": as written, the specification lets that change in any way while the subscript stays the same; "
-                                    + request.tool() + " takes the next-state relation alone", "Add it to the subscript"));
+                                    + request.tool() + " takes the next-state relation alone", "Add it to the subscript")
+                            .about(List.of(name, "`" + lacking + "`")));
                 });
     }
 
@@ -152,19 +171,10 @@ public record Formulas(ResolvedSpec spec, LoadRequest request) {
                 || source.module().equals("TLC") && OF_TLC_WITH_EFFECTS.contains(source.name()));
     }
 
-    private Optional<Finding> checkProperty(String name, Expr property) {
-        return initialOnly(name, property, "list it under INVARIANT").or(() -> tautology(name, property));
-    }
-
     /** Returns the finding about a property that is, or has as a conjunct, a state predicate which is probably meant as an invariant. */
-    public Optional<Finding> initialOnly(String name, Expr property, String asInvariant) {
-        List<Expr> conjuncts = Conjuncts.of(property);
-        // Beside [][A]_v, a state predicate is the initial predicate of a specification that the model should refine.
-        if (conjuncts.stream().anyMatch(Conjuncts::isNextStateRelation)) {
-            return Optional.empty();
-        }
+    private Optional<Finding> initialOnly(String name, Expr property, String asInvariant) {
         boolean isWhole = property.level().atMost(Level.STATE);
-        return conjuncts.stream().filter(conjunct -> isWhole || conjunct.level() == Level.STATE).findFirst().map(predicate -> {
+        return (isWhole ? Optional.of(property) : InitialPredicates.withoutBox(property)).map(predicate -> {
             String part = isWhole ? "" : "the conjunct " + spec.text(predicate.position()).replaceAll("\\s+", " ") + " of ";
             return Finding.of(FindingKind.INITIAL_PROPERTY, request.placeOf(Keyword.PROPERTY, name),
                     part + "the property " + name + " is a state predicate, so it is checked in the initial states only",
@@ -178,7 +188,7 @@ public record Formulas(ResolvedSpec spec, LoadRequest request) {
             return Conjuncts.of(property).stream().allMatch(goal -> assumed.stream().anyMatch(given -> Exprs.same(goal, given)));
         }).findFirst().map(specification -> Finding.of(FindingKind.TAUTOLOGY, request.placeOf(Keyword.PROPERTY, name), "the property "
                 + name + " is trivially true: it is part of the specification " + specification.getKey()
-                + ", so checking it is a tautology", ""));
+                + ", so checking it is a tautology", "List the formula that the specification should imply").about(List.of(name)));
     }
 
     /** Returns whether a property has a part that only an infinite behaviour can violate. */

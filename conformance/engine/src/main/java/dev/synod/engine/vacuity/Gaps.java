@@ -61,7 +61,7 @@ final class Gaps {
         boolean certain = same.stream().noneMatch(Point::isPending);
         Wording wording = new Wording(certain, point.position);
         String owner = source.owner(point.position);
-        String hint = point.usage.isEmpty() ? hintOfGuards(same) : hint(point);
+        String hint = point.usage.isEmpty() ? hintOfGuards(same) : hint(point, certain);
         String message = (point.usage.isEmpty() ? ofAction(point, same, wording) : ofProperty(point, owner, wording)) + hint;
         String remedy = certain ? "Correct it, or check a model that exercises it" : "";
         Set<String> properties = same.stream().map(each -> each.property).filter(name -> !name.isEmpty()).collect(Collectors.toSet());
@@ -106,8 +106,15 @@ final class Gaps {
                 .flatMap(vocabulary::slipsInGuard).map(Vocabulary.Slip::hint).findFirst().orElse("");
     }
 
-    private static String hint(Point point) {
-        return Stream.concat(Stream.of(point), point.parts.stream()).filter(part -> !part.probe.witnessed).map(part -> part.hint)
-                .filter(text -> !text.isEmpty()).findFirst().orElse("");
+    private static String hint(Point point, boolean certain) {
+        // A correct property may be about some of the initial states, so only a search of all of them is evidence.
+        boolean holdsOnlyLater = certain && point.inAnyState != null && point.inAnyState.probe.witnessed;
+        String ofBox = holdsOnlyLater ? " (is [] missing before the formula?)" : "";
+        // A property may deny a string that nothing builds. But a condition that needs one turns off what it guards, in every model.
+        Stream<String> ofForeign = point.parts.stream().filter(part -> !part.probe.witnessed && !part.foreign.isEmpty())
+                .filter(_ -> point.kind != FindingKind.ABSENT_VALUE).map(part -> " (no action has \"" + part.foreign + "\")");
+        Stream<String> ofSlips = Stream.concat(Stream.of(point), point.parts.stream()).filter(part -> !part.probe.witnessed)
+                .map(part -> part.hint).filter(text -> !text.isEmpty());
+        return Stream.concat(ofSlips, ofForeign).findFirst().orElse(ofBox);
     }
 }

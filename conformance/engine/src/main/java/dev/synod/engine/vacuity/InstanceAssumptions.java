@@ -107,8 +107,8 @@ final class InstanceAssumptions {
             if (evaluated.add(closed) && Logic.isFixed(closed) && !evaluator.grants(closed)) {
                 int end = user.name().lastIndexOf('!');
                 String instance = end < 0 ? "an instance" : "the instance " + user.name().substring(0, end);
-                gaps.put(at, Exercise.Gap.of(at.module(), Finding.of(FindingKind.FALSE_INSTANCE_ASSUMPTION, Place.of(at),
-                        "the assumption " + source.quote(assumption) + " of " + at.module() + " is false in " + instance,
+                gaps.put(at, Exercise.Gap.of(at.module(), source.identify(assumption), Finding.of(FindingKind.FALSE_INSTANCE_ASSUMPTION,
+                        Place.of(at), "the assumption " + source.quote(assumption) + " of " + at.module() + " is false in " + instance,
                         "Correct the constants or the substitutions after WITH")));
             }
         } catch (EvalException | LimitException e) {

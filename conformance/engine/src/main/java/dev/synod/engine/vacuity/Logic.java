@@ -6,12 +6,15 @@ import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.Symbol;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +100,24 @@ final class Logic {
         boolean[] found = {false};
         Exprs.reach(expr, new HashSet<>(), part -> found[0] |= test.test(part));
         return found[0];
+    }
+
+    /** Returns the parts of an expression, and of the definitions that it uses, that pass a test. */
+    static List<Expr> reached(Expr expr, Predicate<Expr> test) {
+        List<Expr> found = new ArrayList<>();
+        Exprs.reach(expr, new HashSet<>(), part -> {
+            if (test.test(part)) {
+                found.add(part);
+            }
+        });
+        return found;
+    }
+
+    /** Returns the variables that an action primes or leaves unchanged, except through parameters. */
+    static Set<Symbol.Declared> primedVariables(Expr action) {
+        return reached(action, part -> part.is(Builtin.PRIME) || part.is(Builtin.UNCHANGED)).stream()
+                .flatMap(primed -> Exprs.declared(primed).stream()).filter(Symbol.Declared::isVariable)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** Returns whether an action may do more than leave variables unchanged. */

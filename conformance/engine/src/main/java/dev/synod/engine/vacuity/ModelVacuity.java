@@ -1,5 +1,6 @@
 package dev.synod.engine.vacuity;
 
+import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.library.ExternalInputs;
 import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.Model;
@@ -55,11 +56,15 @@ public final class ModelVacuity implements VacuityAnalysis {
     private final Vocabulary vocabulary;
     private final List<Exercise.Gap> known = new ArrayList<>();
     private final List<Point> points = new ArrayList<>();
+    private final Configuration configuration;
+    private final PropertySlips slips;
     /** The branches that the constants turn off wherever they occur. */
     private final List<Point> turnedOff = new ArrayList<>();
     private final ModelSettings settings;
     /** The points that say that a constraint is false. Here it is a witness that makes a finding. */
     private final List<Point> cuts = new ArrayList<>();
+    /** The points that say that a subscript exempts a violation. Here too a witness makes a finding. */
+    private final List<Point> exemptions = new ArrayList<>();
     /** The point that some step changes the state, if the model has steps. No other model's witness counts for it. */
     private final List<Point> change = new ArrayList<>();
     private final Map<String, Set<String>> properties = new HashMap<>();
@@ -83,6 +88,9 @@ public final class ModelVacuity implements VacuityAnalysis {
         Set<String> ofConstants = new HashSet<>();
         configuration.values().values().forEach(value -> PlainValues.words(value, ofConstants::add));
         vocabulary = new Vocabulary(model, ofConstants);
+        this.configuration = configuration;
+        List<Expr> relations = model.behaviour().next().stream().map(Item::expr).toList();
+        slips = new PropertySlips(relations, source, vocabulary);
         settings = new ModelSettings(model, configuration);
         Constants constants = new Constants(model.engine());
         Probe root = Probe.root();
@@ -102,7 +110,7 @@ public final class ModelVacuity implements VacuityAnalysis {
                     .forEach(point -> (point.probe.isTurnedOff() ? turnedOff : points).add(point));
             Set<String> on = points.stream().map(point -> point.key).collect(Collectors.toSet());
             turnedOff.removeIf(point -> on.contains(point.key));
-            PropertyPoints ofProperties = new PropertyPoints(model, source, vocabulary, root, limit);
+            PropertyPoints ofProperties = new PropertyPoints(relations, source, vocabulary, root, limit);
             for (Keyword keyword : List.of(Keyword.INVARIANT, Keyword.PROPERTY)) {
                 for (String name : configuration.names(keyword)) {
                     Expr formula = Model.formula(model.engine(), name);
@@ -113,10 +121,8 @@ public final class ModelVacuity implements VacuityAnalysis {
                 }
             }
             points.addAll(ofProperties.points());
-            for (Keyword keyword : List.of(Keyword.INVARIANT, Keyword.PROPERTY, Keyword.CONSTRAINT, Keyword.ACTION_CONSTRAINT)) {
-                configuration.names(keyword).forEach(name -> known.addAll(
-                        MisspeltStrings.withoutPoint(source, vocabulary, ofProperties, name, Model.formula(model.engine(), name))));
-            }
+            exemptions.addAll(ofProperties.exemptions());
+            conditions().forEach(name -> known.addAll(slips.withoutPoint(ofProperties, name, Model.formula(model.engine(), name))));
             // A model without properties claims nothing, and its check says so.
             if (!properties.isEmpty()) {
                 change.add(change(model.behaviour().next().get(0).expr(), root));
@@ -129,6 +135,21 @@ public final class ModelVacuity implements VacuityAnalysis {
         }
         fairness = new FairnessProbes(model, configuration, root);
         witnesses = new Witnesses(model, root, allPoints().toList());
+    }
+
+    /** Returns the names of the invariants, properties and constraints. */
+    private Stream<String> conditions() {
+        return Stream.of(Keyword.INVARIANT, Keyword.PROPERTY, Keyword.CONSTRAINT, Keyword.ACTION_CONSTRAINT)
+                .flatMap(keyword -> configuration.names(keyword).stream());
+    }
+
+    /** Returns the findings that need no witness. If the states cannot be searched, the text of a formula is all the evidence. */
+    private List<Exercise.Gap> withoutWitnesses() {
+        List<Exercise.Gap> gaps = new ArrayList<>(known);
+        if (failure.isPresent()) {
+            conditions().forEach(name -> gaps.addAll(slips.withoutSearch(name, Model.formula(model.engine(), name), _ -> false)));
+        }
+        return gaps;
     }
 
     private Point cut(Expr constraint, Probe.Mode mode, Probe root) {
@@ -162,18 +183,19 @@ public final class ModelVacuity implements VacuityAnalysis {
     }
 
     private Stream<Point> allPoints() {
-        return Stream.of(points, cuts, change, fairness.points).flatMap(List::stream);
+        List<Point> inAnyState = points.stream().flatMap(point -> Stream.ofNullable(point.inAnyState)).toList();
+        return Stream.of(points, inAnyState, cuts, exemptions, change, fairness.points).flatMap(List::stream);
     }
 
     @Override
     public Optional<Exercise> gapsWithoutSearch(boolean exhaustive) {
-        boolean mayBeMisspelt = points.stream().flatMap(point -> Stream.concat(Stream.of(point), point.parts.stream()))
-                .anyMatch(point -> !point.hint.isEmpty());
-        mayBeMisspelt |= !points.isEmpty() && vocabulary.slipsInGuard(model.behaviour().next().get(0).expr()).findAny().isPresent();
-        if (mayBeMisspelt || !cuts.isEmpty() || !fairness.points.isEmpty()) {
+        boolean mayHaveSlip = points.stream().flatMap(point -> Stream.concat(Stream.of(point), point.parts.stream()))
+                .anyMatch(point -> !point.hint.isEmpty() || !point.foreign.isEmpty() || point.inAnyState != null);
+        mayHaveSlip |= !points.isEmpty() && vocabulary.slipsInGuard(model.behaviour().next().get(0).expr()).findAny().isPresent();
+        if (mayHaveSlip || !cuts.isEmpty() || !exemptions.isEmpty() || !fairness.points.isEmpty()) {
             return Optional.empty();
         }
-        List<Exercise.Gap> gaps = new ArrayList<>(known);
+        List<Exercise.Gap> gaps = withoutWitnesses();
         if (exhaustive) {
             draws().forEach(draw -> gaps.add(random(draw)));
         }
@@ -256,9 +278,9 @@ public final class ModelVacuity implements VacuityAnalysis {
 
     private Exercise.Gap random(Expr draw) {
         String owner = source.owner(draw.position());
-        return Exercise.Gap.of(owner, Finding.of(FindingKind.RANDOM_VALUE, Place.of(draw.position()), "in " + owner + ", "
-                + source.quote(draw) + " is random, so the search is not exhaustive: it covers only the values that were drawn",
-                "Choose with \\E, or run a simulation"));
+        return Exercise.Gap.of(owner, source.identify(draw), Finding.of(FindingKind.RANDOM_VALUE, Place.of(draw.position()),
+                "in " + owner + ", " + source.quote(draw) + " is random, so the search is not exhaustive: it covers only the values"
+                        + " that were drawn", "Choose with \\E, or run a simulation"));
     }
 
     private Exercise.Gap cutGap(Point cut) {
@@ -268,13 +290,19 @@ public final class ModelVacuity implements VacuityAnalysis {
         return Exercise.Gap.of(source.owner(cut.position), finding).with(finding, seen);
     }
 
+    private Exercise.Gap exemptionGap(Point point) {
+        return Exercise.Gap.of(source.owner(point.position), point.part, Finding.of(point.kind, Place.of(point.position),
+                point.message.apply(new Wording(true, point.position)),
+                "Add it to the subscript, unless the property is only about the other steps"));
+    }
+
     private Set<String> exercised() {
         return points.stream().filter(point -> point.probe.witnessed).map(point -> point.key)
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
     private Exercise exercise(Optional<String> stopped) {
-        List<Exercise.Gap> gaps = new ArrayList<>(known);
+        List<Exercise.Gap> gaps = withoutWitnesses();
         if (simulationSeed.isEmpty()) {
             draws().forEach(draw -> gaps.add(random(draw)));
         }
@@ -283,6 +311,7 @@ public final class ModelVacuity implements VacuityAnalysis {
         // A constraint is there to cut steps, so it is harmless only if a complete search shows that it cuts none.
         cuts.stream().filter(cut -> cut.probe.witnessed || cut.isPending() && simulationSeed.isEmpty())
                 .forEach(cut -> gaps.add(cutGap(cut)));
+        exemptions.stream().filter(point -> point.probe.witnessed).forEach(point -> gaps.add(exemptionGap(point)));
         if (failure.isEmpty()) {
             change.stream().filter(point -> point.probe.refuted).forEach(point -> gaps.add(Exercise.Gap.of(source.spec.name(),
                     Finding.of(point.kind, Place.of(point.position), point.message.apply(new Wording(true, point.position)),
@@ -296,8 +325,8 @@ public final class ModelVacuity implements VacuityAnalysis {
             pending.addAll(falsification.pending());
             allPoints().filter(point -> point.isPending() && !exercised.contains(point.key)).forEach(point -> pending.add(point.key));
             if (finished) {
-                // Neither a view nor a simulation leaves a doubt about fairness that the check itself does not have.
-                fairness.points.forEach(point -> pending.remove(point.key));
+                // Neither a view nor a simulation leaves a doubt about these steps that the check itself does not have.
+                Stream.concat(fairness.points.stream(), exemptions.stream()).forEach(point -> pending.remove(point.key));
             }
         }
         failure.or(witnesses::problem).or(() -> stopped).ifPresent(why -> gaps.add(Exercise.Gap.undecided(source.spec.name(), why)));
@@ -329,7 +358,8 @@ public final class ModelVacuity implements VacuityAnalysis {
                 .forEach(point -> names.add(source.owner(point.position)));
         names.addAll(falsification.undecided());
         fairness.unexamined().forEach(names::add);
-        cuts.stream().filter(Point::isPending).forEach(cut -> names.add(source.owner(cut.position)));
+        Stream.concat(cuts.stream(), exemptions.stream()).filter(Point::isPending)
+                .forEach(point -> names.add(source.owner(point.position)));
         if (model.liveness().isEmpty()) {
             Stream.concat(model.constraints().stream(), model.actionConstraints().stream())
                     .forEach(constraint -> names.add(source.owner(constraint.position())));

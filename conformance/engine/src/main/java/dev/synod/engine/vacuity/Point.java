@@ -32,6 +32,10 @@ final class Point {
     String part = "";
     /** The end of the message if a string seems misspelt, or if a subscript is constant. */
     String hint = "";
+    /** The string that the point compares with, if no definition builds it; else empty. */
+    String foreign = "";
+    /** If only the initial states count for this condition, because no {@code []} precedes it: the point that it holds in any state. */
+    @Nullable Point inAnyState;
 
     /** The detail tells apart the points at one position. */
     Point(FindingKind kind, Position position, String detail, Probe probe, Function<Wording, String> message) {

@@ -1,9 +1,9 @@
 package dev.synod.engine.vacuity;
 
-import dev.synod.engine.model.Model;
 import dev.synod.engine.vacuity.Occurrence.Role;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,14 +40,16 @@ final class PropertyPoints {
     private final Set<Definition> excused = new HashSet<>();
     private final Set<Position> harmless = new HashSet<>();
     private final Set<String> probed = new HashSet<>();
+    private final List<Expr> constantSubscripts = new ArrayList<>();
+    private final List<Point> exemptions = new ArrayList<>();
     private String property = "";
 
-    PropertyPoints(Model model, Source source, Vocabulary vocabulary, Probe root, Runnable checkSize) {
+    PropertyPoints(List<Expr> next, Source source, Vocabulary vocabulary, Probe root, Runnable checkSize) {
         this.source = source;
         this.vocabulary = vocabulary;
         this.root = root;
         this.checkSize = checkSize;
-        model.behaviour().next().forEach(next -> actions.addAll(NextRelation.actions(next.expr())));
+        next.forEach(relation -> actions.addAll(NextRelation.actions(relation)));
     }
 
     void add(String name, Expr formula, boolean isInvariant) {
@@ -57,6 +60,16 @@ final class PropertyPoints {
 
     List<Point> points() {
         return points;
+    }
+
+    /** Returns the points that say that a subscript exempts a step which violates its action. A witness makes a finding. */
+    List<Point> exemptions() {
+        return exemptions;
+    }
+
+    /** Returns the subscripts that make their {@code [A]_v} true of every step. */
+    List<Expr> constantSubscripts() {
+        return constantSubscripts;
     }
 
     /** Returns whether a slip can only make its property fail, as in a type invariant, or is a word of an abstract specification. */
@@ -189,6 +202,10 @@ final class PropertyPoints {
     private Occurrence condition(String name, Expr formula, Occurrence at) {
         if (formula.level() != Level.TEMPORAL) {
             Point point = truth(name, formula, true, at);
+            if (at.mode() == Probe.Mode.INITIAL && formula.level() == Level.STATE) {
+                point.inAnyState = at.later(formula, root).map(later -> new Point(point.kind, point.position, "later",
+                        root.child(later.mode(), later.around().reached(formula)), _ -> "")).orElse(null);
+            }
             explain(point, formula, at.as(Role.NEGATIVE));
             return at.given(formula).behind(point);
         }
@@ -233,9 +250,33 @@ final class PropertyPoints {
             Expr changed = Logic.not(Logic.op(Builtin.UNCHANGED, subscript));
             Point point = point(FindingKind.VACUOUS_CONDITION, subscript, "changed", changed, at,
                     wording -> "the subscript " + source.quote(subscript) + wording.isNever("changed"));
-            point.hint = subscript.level() == Level.CONSTANT ? " (it has no variable)" : "";
+            if (subscript.level() == Level.CONSTANT) {
+                point.hint = " (it has no variable)";
+                constantSubscripts.add(subscript);
+            } else if (at.role().claims(true)) {
+                exemption(action, subscript, at);
+            }
             walk(action, at.given(changed).behind(point));
         }
+    }
+
+    /** Any {@code [A]_v} exempts the steps that leave v unchanged. That is a slip only if such a step changes what A is about. */
+    private void exemption(Expr action, Expr subscript, Occurrence at) {
+        Set<Symbol.Declared> lacking = Logic.primedVariables(action);
+        lacking.removeAll(Exprs.declared(subscript));
+        if (lacking.isEmpty()) {
+            return;
+        }
+        Expr others = Logic.op(Builtin.TUPLE, lacking.stream().map(Exprs::name).toArray(Expr[]::new));
+        Expr exempt = Logic.op(Builtin.AND, Logic.op(Builtin.UNCHANGED, subscript), Logic.not(Logic.op(Builtin.UNCHANGED, others)),
+                Logic.not(action));
+        String names = lacking.stream().map(Symbol::name).collect(Collectors.joining(", "));
+        String message = "in " + property + ", the subscript " + source.quote(subscript) + " lacks " + names
+                + ", so it exempts a step that violates the action";
+        Point point = new Point(FindingKind.INCOMPLETE_SUBSCRIPT, subscript.position(), Exercise.EXEMPT_STEP,
+                at.guard().child(at.mode(), at.around().reached(exempt)), _ -> message);
+        point.part = "`" + names + "`";
+        exemptions.add(point);
     }
 
     private void arm(Logic.Arm arm, Occurrence at) {
@@ -344,6 +385,7 @@ final class PropertyPoints {
                             + qualifier(at));
             point.part = source.identify(operand) + " " + point.part;
             point.hint = foreign.map(vocabulary::hint).orElse("");
+            point.foreign = foreign.filter(vocabulary::isBuiltNowhereElse).orElse("");
         }
     }
 

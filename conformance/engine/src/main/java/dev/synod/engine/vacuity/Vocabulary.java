@@ -1,5 +1,6 @@
 package dev.synod.engine.vacuity;
 
+import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.model.Model;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
@@ -7,6 +8,7 @@ import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.trace.SimilarNames;
 import java.util.HashMap;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -35,6 +38,8 @@ final class Vocabulary {
     private final Map<String, Set<Position>> places = new HashMap<>();
     /** The operands of equations, and the listed elements in tests of membership. */
     private final Set<Position> compared = new HashSet<>();
+    /** The strings that any action gives to a variable, also one that this behaviour does not use. */
+    private final Set<String> assigned = new HashSet<>();
 
     /**
      * A string that no other expression builds, and that is like one that the behaviour has.
@@ -44,18 +49,34 @@ final class Vocabulary {
     record Slip(Expr literal, String text, String hint) { }
 
     Vocabulary(Model model, Set<String> ofConstants) {
+        this(model.engine().spec(), Stream.concat(model.behaviour().initial().stream(), model.behaviour().next().stream())
+                .map(Item::expr).toList(), ofConstants);
+    }
+
+    Vocabulary(ResolvedSpec spec, List<Expr> behaviour, Set<String> ofConstants) {
         this.ofConstants = ofConstants;
         strings.addAll(ofConstants);
         Set<Definition> entered = new HashSet<>();
-        Stream.concat(model.behaviour().initial().stream(), model.behaviour().next().stream())
-                .forEach(formula -> Exprs.reach(formula.expr(), entered, part -> {
-                    strings.addAll(words(part));
-                    notePlace(part);
-                }));
-        for (Symbol symbol : model.engine().spec().names().values()) {
+        behaviour.forEach(formula -> Exprs.reach(formula, entered, part -> {
+            strings.addAll(words(part));
+            notePlace(part);
+        }));
+        for (Symbol symbol : spec.names().values()) {
             if (symbol instanceof Definition definition && !definition.source().builtIn() && entered.add(definition)) {
                 Exprs.reach(definition.body(), entered, this::notePlace);
             }
+        }
+        Set<Definition> actions = new HashSet<>();
+        for (Symbol symbol : spec.names().values()) {
+            if (symbol instanceof Definition action && action.level() == Level.ACTION && actions.add(action)) {
+                Exprs.reach(action.body(), actions, this::noteAssignment);
+            }
+        }
+    }
+
+    private void noteAssignment(Expr part) {
+        if (part.is(Builtin.EQUAL) && part.parts().getFirst().is(Builtin.PRIME)) {
+            assigned.addAll(words(part.parts().getLast()));
         }
     }
 
@@ -83,6 +104,13 @@ final class Vocabulary {
     /** Returns the slips that a guard compares with. A string in a larger value is none, since an action may build the same value. */
     Stream<Slip> slipsInGuard(Expr guard) {
         return slipsIn(guard).filter(slip -> compared.contains(slip.literal().position()));
+    }
+
+    /** Returns the slips among the fields that an action changes with EXCEPT. */
+    Stream<Slip> slipsInExcept(Expr action) {
+        Set<Position> fields = Logic.reached(action, Expr.Except.class::isInstance).stream()
+                .flatMap(except -> ((Expr.Except) except).path().stream()).map(Expr::position).collect(Collectors.toSet());
+        return fields.isEmpty() ? Stream.empty() : slipsIn(action).filter(slip -> fields.contains(slip.literal().position()));
     }
 
     private Stream<Slip> slipsIn(Expr formula) {
@@ -115,9 +143,10 @@ final class Vocabulary {
     }
 
     /** Outside the initial predicate and the actions, an equation assigns nothing, so copies of a comparison build no value. */
-    private boolean isBuiltNowhereElse(String text) {
+    boolean isBuiltNowhereElse(String text) {
         Set<Position> written = places.getOrDefault(text, Set.of());
-        return !ofConstants.contains(text) && (written.size() == 1 || !strings.contains(text) && compared.containsAll(written));
+        return !ofConstants.contains(text)
+                && (written.size() == 1 || !strings.contains(text) && !assigned.contains(text) && compared.containsAll(written));
     }
 
     /** Returns an unknown string that a value is, or has as a component. */
@@ -126,7 +155,8 @@ final class Vocabulary {
         if (value instanceof Expr.Literal literal && literal.value() instanceof String text) {
             return strings.contains(text) ? Optional.empty() : Optional.of(text);
         } else if (value.is(Builtin.TUPLE) || value instanceof Expr.Fields) {
-            return value.parts().stream().flatMap(part -> foreignString(part).stream()).findFirst();
+            return Stream.concat(value.parts().stream().flatMap(part -> foreignString(part).stream()),
+                    words(value).stream().filter(field -> !strings.contains(field))).findFirst();
         }
         return Optional.empty();
     }

@@ -120,7 +120,7 @@ class ModelVacuityTest {
             P == Cardinality({n \\in 1..2 : n <= x}) <= 2 ; seems true
             P == \\E m, n \\in 1..2 : x + m = x + n ; seems true
             P == Len(SelectSeq(<<x, x>>, LAMBDA n : n > 1)) >= 0 ; seems true
-            Same(u, v) == u = u | P == Same(x, s) ; in Same (used by P, through `Same(x, s)`)
+            Same(u, v) == u \\in {u} | P == Same(x, s) ; in Same (used by P, through `Same(x, s)`)
             Same(u, v) == u = v | P == Same(x, x % 4) /\\ Same(x, x) ; through `Same(x, x)`
             Low == x < 5 | P == Low /\\ (x < 2 => Low) ; in Low (used by P)
             P == Cardinality({n \\in 1..2 : n <= x}) # 3 ; seems true

@@ -27,7 +27,7 @@ public final class ProofChecks {
     private ProofChecks() {
     }
 
-    /** Returns the findings of {@link ModuleChecks}, and warnings of Java overrides and of values that only a model tells apart. */
+    /** Returns the findings of {@link ModuleChecks}, and warnings of Java overrides, of slips in theorems, and of equal choices. */
     public static List<Finding> of(ResolvedSpec spec, Path module, List<Path> library, boolean fairness) {
         List<Finding> found = new ArrayList<>(ModuleChecks.of(spec, module, library, fairness));
         for (Path entry : library) {
@@ -38,6 +38,7 @@ public final class ProofChecks {
             }
         }
         found.addAll(equalChoices(spec));
+        found.addAll(TheoremSlips.in(spec));
         return found;
     }
 

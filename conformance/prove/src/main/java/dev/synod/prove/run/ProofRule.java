@@ -38,7 +38,7 @@ final class ProofRule {
     Optional<String> objection(Finding found) {
         // The remedy for a fair action has the acceptance that quotes it.
         String advice = found.kind() == FindingKind.FAIRNESS_OUTSIDE_NEXT ? found.remedy()
-                : "To accept it, write in the proof module " + Acceptance.template(Gap.of(module, found));
+                : "To accept it, write in the proof module " + Acceptance.template(Gap.ofCheck(found, module));
         return ruling(found) == Ruling.BLOCKS ? Optional.of(found.kind().id() + " is not accepted. " + advice)
                 : Optional.empty();
     }
@@ -49,6 +49,6 @@ final class ProofRule {
     }
 
     private Optional<Acceptance> acceptance(Finding found) {
-        return acceptances.stream().filter(each -> each.fits(Gap.of(module, found))).findFirst();
+        return acceptances.stream().filter(each -> each.fits(Gap.ofCheck(found, module))).findFirst();
     }
 }

@@ -106,8 +106,7 @@ public final class TraceRule {
         List<Finding> findings = new ArrayList<>();
         List<String> blocking = new ArrayList<>();
         for (Finding found : Stream.concat(result.gaps().stream(), result.findings().stream()).toList()) {
-            Effect effect = found.severity() == Severity.NOTE ? Effect.NONE
-                    : found.kind().effect(Checked.TRACES, !Collections.disjoint(found.names(), requested));
+            Effect effect = found.severity() == Severity.NOTE ? Effect.NONE : found.kind().effect(Checked.TRACES, isEvident(found));
             List<Subject> open = new ArrayList<>();
             for (String name : result.namesOf(found)) {
                 Subject subject = new Subject(found.kind(), name);
@@ -130,6 +129,11 @@ public final class TraceRule {
         String reason = "the specification allows the events that were checked, but these findings are not accepted: "
                 + String.join(", ", blocking.stream().distinct().toList());
         return blocking.isEmpty() ? judged : judged.with(new Verdict.Unknown(reason, List.of()), result.events());
+    }
+
+    /** Returns whether a finding meets the condition of its rule. A configuration may list liveness properties for its model alone. */
+    private boolean isEvident(Finding found) {
+        return found.kind() == FindingKind.NOT_HONOURED ? !Collections.disjoint(found.names(), requested) : !found.names().isEmpty();
     }
 
     private Finding withAcceptances(Finding found, List<Subject> open) {

@@ -12,6 +12,7 @@ import dev.synod.engine.value.Value;
 import dev.synod.replay.analysis.UnseenRows;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.specification.LoadedSpecification;
+import dev.synod.spec.finding.Finding;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
@@ -19,6 +20,7 @@ import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.trace.EventDetails.Check;
 import dev.synod.trace.LoggedEvent;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -51,6 +53,8 @@ public final class Checks {
     private final Map<String, List<String>> words = new HashMap<>();
     private final Map<String, Parsed> parsed = new HashMap<>();
     private final Set<String> mentioned = new HashSet<>();
+    /** The expressions that may have primes. */
+    private final Set<String> ofSteps = new HashSet<>();
 
     private final Map<Use, Parsed> used = new HashMap<>();
     private final Set<Use> prepared = new HashSet<>();
@@ -129,6 +133,9 @@ public final class Checks {
                         + ", which is not about one state. Mark one with primes as \"before\"");
             }
             mentioned.addAll(own.variables());
+            if (check.before()) {
+                ofSteps.add(check.expression());
+            }
             prepared.add(new Use(check.expression() + check.before(), event.action(), plan, names));
         }
     }
@@ -171,6 +178,14 @@ public final class Checks {
         return ofLast.computeIfAbsent(check.expression(), text -> used.computeIfAbsent(
                 new Use(text, event.action(), plan, event.details().bindings().keySet()),
                 use -> Objects.requireNonNull(parsed.get(definition(check, event, plan)))));
+    }
+
+    /** Returns the findings about the slips in the checks so far. */
+    public List<Finding> slips() {
+        return used.entrySet().stream().flatMap(use -> specification.slips().inCheck(use.getValue().engine().spec(),
+                        use.getKey().expression(), use.getValue().definition().body(), ofSteps.contains(use.getKey().expression()),
+                        specification::mayHaveString).stream())
+                .distinct().sorted(Comparator.comparing(Finding::message)).toList();
     }
 
     /** Returns whether a check so far spells out a string, or makes strings of values. */

@@ -18,6 +18,7 @@ import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.model.SourceText;
+import dev.synod.engine.vacuity.WrittenSlips;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.replay.result.SourceLocation;
@@ -91,6 +92,7 @@ public final class LoadedSpecification {
     private final Plan stuttering;
     private final Map<List<Object>, Optional<CompiledAction>> bound = new HashMap<>();
     private final Map<String, Boolean> producible = new HashMap<>();
+    private @Nullable WrittenSlips slips;
     /** The traces of one mapping have the same checks, and parsing them takes longer than validating a short trace. */
     private final Map<String, Engine> extensions = new HashMap<>();
     private final Map<String, ResolutionException> refusedExtensions = new HashMap<>();
@@ -195,9 +197,21 @@ public final class LoadedSpecification {
 
     /** Returns whether a value of the specification may have a field or key. */
     boolean mayHaveField(String name) {
-        return mayHaveString(name) || fields().contains(name)
-                || Pattern.compile("\\b" + Pattern.quote(name) + "\\b")
-                        .matcher(source.header().constants() + " " + source.header().initial()).find();
+        return mayHaveString(name) || fields().contains(name) || isInHeader(name);
+    }
+
+    /** Returns the finder of slips in the specification's text. */
+    public WrittenSlips slips() {
+        if (slips == null) {
+            slips = new WrittenSlips(loaded());
+        }
+        return slips;
+    }
+
+    /** Returns whether the constants or the initial values of the trace have a word. */
+    public boolean isInHeader(String word) {
+        return Pattern.compile("\\b" + Pattern.quote(word) + "\\b")
+                .matcher(source.header().constants() + " " + source.header().initial()).find();
     }
 
     /** Returns the warnings of loading, and other notes that belong to no verdict. */

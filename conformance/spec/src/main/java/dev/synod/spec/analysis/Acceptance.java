@@ -55,6 +55,11 @@ public record Acceptance(Path file, Place place, FindingKind kind, String subjec
         return "\\* synod: accept " + id + " " + subject + ": " + PLACEHOLDER;
     }
 
+    /** Returns the subject and the quotation for a finding of which only the line is known. */
+    public static List<String> namesOfLine(String module, int line) {
+        return List.of(module, "`line " + line + "`");
+    }
+
     /** Reads the acceptances in the text of a file, and reports those that are malformed. */
     public static List<Acceptance> in(Path file, String text, Consumer<Finding> malformed) {
         List<Acceptance> found = new ArrayList<>();

@@ -33,6 +33,8 @@ public record Exercise(List<Gap> gaps, Set<String> exercised, Set<String> pendin
     public static final String BRANCH = "branch";
     /** The last word of the key for a step of a fair action that the next-state relation lacks. */
     public static final String FAIR_STEP = "fair";
+    /** The last word of the key for a step that violates an action property, and that its subscript exempts. */
+    public static final String EXEMPT_STEP = "exempt";
     /** The last word of the key for a step that a constraint cuts. */
     public static final String CUT = "cut";
 
@@ -44,24 +46,24 @@ public record Exercise(List<Gap> gaps, Set<String> exercised, Set<String> pendin
      * @param part       the quoted text that tells the finding from others of its kind and subject; may be empty
      * @param properties the properties that the finding is about; none for an action or branch
      * @param certain    false if the search was incomplete
-     * @param misspelt   whether a string in the condition differs only slightly from one of the specification
+     * @param evident    whether the finding meets the condition of its rule, for example because a string seems misspelt
      * @param guard      the first condition that keeps a dead action or branch from being taken, if that is certain
      */
     public record Gap(String key, String subject, String part, Set<String> properties, Finding finding, boolean certain,
-            boolean misspelt, @Nullable Place guard) {
-        /** Creates a finding without a misspelt string. */
+            boolean evident, @Nullable Place guard) {
+        /** Creates a finding that does not meet the condition of its rule. */
         public Gap(String key, String subject, String part, Set<String> properties, Finding finding, boolean certain) {
             this(key, subject, part, properties, finding, certain, false, null);
         }
 
         /** Returns the effect on the model's verdict. */
         public Effect effect() {
-            return finding.kind().effect(Checked.MODELS, misspelt);
+            return finding.kind().effect(Checked.MODELS, evident);
         }
 
         /** Returns this gap with other words or another certainty. */
         public Gap with(Finding other, boolean sure) {
-            return new Gap(key, subject, part, properties, other, sure, misspelt, guard);
+            return new Gap(key, subject, part, properties, other, sure, evident, guard);
         }
 
         /** Returns whether the search ended too early for this to be more than a note. */
@@ -71,7 +73,19 @@ public record Exercise(List<Gap> gaps, Set<String> exercised, Set<String> pendin
 
         /** Returns a finding that does not depend on a search. */
         public static Gap of(String subject, Finding finding) {
-            return new Gap("", subject, "", Set.of(), finding, true);
+            return of(subject, "", finding);
+        }
+
+        /** Does the same for a finding that is accepted with a quotation. */
+        public static Gap of(String subject, String part, Finding finding) {
+            return new Gap("", subject, part, Set.of(), finding, true);
+        }
+
+        /** Returns a finding of loading or of the search. Its names are its subject and its quotation; without any, it is the module's. */
+        public static Gap ofCheck(Finding finding, String module) {
+            List<String> names = finding.names();
+            return new Gap("", names.isEmpty() ? module : names.getFirst(), names.size() > 1 ? names.getLast() : "", Set.of(), finding,
+                    true, !names.isEmpty(), null);
         }
 
         /** Returns the finding that the analysis of a model could not be made or finished. */

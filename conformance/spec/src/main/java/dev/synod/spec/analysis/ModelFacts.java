@@ -31,6 +31,12 @@ public interface ModelFacts {
     /** Loads the model for an analysis of what it exercises. Throws an unchecked exception if the engine cannot load it. */
     VacuityAnalysis vacuity();
 
+    /** Returns the finding about an EXCEPT that has no effect, given a position in it. */
+    Finding absentAt(String module, int line, int column);
+
+    /** Returns the finding about a variable that is changed and also UNCHANGED, given its position in the list. */
+    Finding changedAt(String module, int line, int column, String variable);
+
     /** Returns the properties whose formulas include a position. */
     List<String> propertiesAt(String module, int line, int column);
 

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param message what was found, without a full stop
  * @param remedy  what to do, as a sentence without a full stop; may be empty
- * @param names   the variables, actions or properties by which it is accepted in a trace; none if that takes the module's name
+ * @param names   by which it is accepted: in a trace its variables, actions or properties, and in a model a definition and perhaps a
+ *                quotation; none if that takes the module's name
  */
 @NullMarked
 public record Finding(FindingKind kind, Severity severity, Place place, String message, String remedy, List<String> names) {
@@ -33,6 +34,11 @@ public record Finding(FindingKind kind, Severity severity, Place place, String m
     /** Returns this finding with the names by which it is accepted. */
     public Finding about(List<String> subjects) {
         return new Finding(kind, severity, place, message, remedy, subjects);
+    }
+
+    /** Returns this finding with a name that stands for some text of the user's, and that any acceptance can hold. */
+    public Finding aboutText(String text) {
+        return about(List.of(text.replaceAll("[^\\p{L}\\p{N}_]+", "_")));
     }
 
     /** Returns a finding with the usual severity of its kind. */

@@ -37,7 +37,7 @@ record IgnoredText(String file, PlusCalModule module) {
     private static final Pattern TERMINATOR = Pattern.compile("(?m)[^\\s;] *;[ }]*$|\\bend\\s+(?:algorithm|process)\\b");
     private static final Pattern ALGORITHM = Pattern.compile("--(?:fair\\s+)?algorithm\\s+\\w+\\s*"
             + "(?:\\{|(?:variables?|define|macro|procedure|fair|process|begin)\\b)");
-    private static final Pattern OPTIONS = Pattern.compile("(?i)PlusCal\\s*options\\s*\\(([^)]*)");
+    private static final Pattern OPTIONS = Pattern.compile("(?i)PlusCal\\s*options?\\s*\\(([^)]*)");
     private static final Pattern TERMINATION = Pattern.compile("\\btermination\\b");
 
     /** Returns the findings, given the offset at which the translator has stopped reading the algorithm. */

@@ -137,7 +137,7 @@ public final class PlusCalModule {
     Finding mapped(Finding found) {
         Place at = found.place();
         if (found.kind() != FindingKind.SYNTAX_ERROR && found.kind() != FindingKind.SEMANTIC_ERROR) {
-            return new Finding(found.kind(), found.severity(), mapped(at), found.message(), found.remedy());
+            return new Finding(found.kind(), found.severity(), mapped(at), found.message(), found.remedy(), found.names());
         }
         Place place = found.kind() == FindingKind.SEMANTIC_ERROR ? mapped(at)
                 : ask(at, SourceMap::ofSyntaxError).map(at::from).orElseGet(() -> withoutSource(at));

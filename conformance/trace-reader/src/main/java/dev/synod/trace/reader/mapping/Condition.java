@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A condition on a record of a log. Its text says what such a record is.
  *
- * @param words the strings that it looks for
+ * @param words     the strings that it looks for
+ * @param conjuncts the texts of the conditions that it demands together
  */
 @NullMarked
-public record Condition(Predicate<JsonNode> test, List<JsonPointer> places, String text, List<Word> words) {
-    static final Condition ALWAYS = new Condition(record -> true, List.of(), "any line");
+public record Condition(Predicate<JsonNode> test, List<JsonPointer> places, String text, List<Word> words, List<String> conjuncts) {
+    static final Condition ALWAYS = new Condition(record -> true, List.of(), "any line", List.of(), List.of());
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,100}(\\.\\d{1,100})?");
 
@@ -30,6 +31,10 @@ public record Condition(Predicate<JsonNode> test, List<JsonPointer> places, Stri
 
     Condition(Predicate<JsonNode> test, List<JsonPointer> places, String text) {
         this(test, places, text, List.of());
+    }
+
+    private Condition(Predicate<JsonNode> test, List<JsonPointer> places, String text, List<Word> words) {
+        this(test, places, text, words, List.of(text));
     }
 
     /** Thrown where a regular expression is too expensive on a record. */
@@ -106,7 +111,7 @@ public record Condition(Predicate<JsonNode> test, List<JsonPointer> places, Stri
                 }
             }
             return true;
-        }, places(parts), joined(parts, " and "), words(parts));
+        }, places(parts), joined(parts, " and "), words(parts), parts.stream().flatMap(part -> part.conjuncts.stream()).toList());
     }
 
     static Condition any(List<Condition> parts) {

@@ -18,13 +18,16 @@ final class ConditionWatch {
     private final MappingKeys keys;
     private final Set<Condition> held = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<Condition> failed = new LinkedHashSet<>();
+    private final ConditionSlips slips;
 
     ConditionWatch(MappingKeys keys) {
         this.keys = keys;
+        slips = new ConditionSlips(keys);
     }
 
     /** Notes which conditions an event's line satisfies; the rule is null for a line that none matches. */
     void met(@Nullable Rule rule, JsonNode line) {
+        slips.met(line);
         // A rule counts only where it is chosen, since an earlier one may take all of its lines.
         if (failed.isEmpty()) {
             keys.rules.forEach(other -> failed.add(other.when()));
@@ -46,6 +49,12 @@ final class ConditionWatch {
     void add(ConditionWatch other) {
         held.addAll(other.held);
         failed.addAll(other.failed);
+        slips.add(other.slips);
+    }
+
+    /** Returns the conditions that seem miswritten. */
+    List<MappingGap> slips() {
+        return slips.gaps(held);
     }
 
     private void look(Condition condition, JsonNode line) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ public final class LoggedValues {
     /** The values found for each, by their keys; the key is empty if it is no function. */
     private final IdentityHashMap<LoggedValue, Map<Optional<Value>, Set<Value>>> found = new IdentityHashMap<>();
     private final Set<Place> used = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final NearMisses fields = new NearMisses();
     /** For a value of which only the first counts, the first line that gives another. */
     private final IdentityHashMap<LoggedValue, Origin> changes = new IdentityHashMap<>();
 
@@ -50,6 +52,8 @@ public final class LoggedValues {
                     if (has(line, place.at())) {
                         mapping.keys().syntax.requireWholeWords(line);
                         used.add(place);
+                    } else if (place.at() != null && !used.contains(place)) {
+                        fields.look(place.at(), line);
                     }
                     add(value.kind(), place, line, key, each.getValue());
                 }
@@ -96,6 +100,7 @@ public final class LoggedValues {
     /** Adds the values of one log of the run. The logs must agree, because the order in which they are named means nothing. */
     public void addAll(LoggedValues other, String log) {
         used.addAll(other.used);
+        fields.add(other.fields);
         other.changes.forEach(changes::putIfAbsent);
         mapping.keys().loggedValues().forEach(value -> other.found.getOrDefault(value, Map.of()).forEach((key, given) -> {
             Set<Value> known = Objects.requireNonNull(found.get(value)).putIfAbsent(key, given);
@@ -114,6 +119,10 @@ public final class LoggedValues {
         addTaken("the constant ", mapping.keys().loggedConstants, log, gaps);
         addTaken("the initial value of ", mapping.keys().loggedInitial, log, gaps);
         unmatched().forEach(note -> gaps.add(MappingGap.at("", mapping.keys(), MappingGap.Kind.UNMATCHED_SELECTOR, note)));
+        mapping.keys().loggedValues().flatMap(value -> value.places().stream()).filter(place -> !used.contains(place))
+                .flatMap(place -> Stream.ofNullable(place.at())).forEach(at -> fields.meant(at).ifPresent(key -> gaps.add(
+                        MappingGap.slip(mapping.keys(), at.last().getMatchingProperty(),
+                                "no line has " + at + ", which the mapping reads, but some have the key " + key))));
         return gaps;
     }
 

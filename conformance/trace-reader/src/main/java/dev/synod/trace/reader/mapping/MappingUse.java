@@ -99,6 +99,7 @@ public final class MappingUse {
     public List<MappingGap> gaps() {
         List<MappingGap> gaps = new ArrayList<>(ofValues);
         gaps.addAll(fields.gaps());
+        gaps.addAll(conditions.slips());
         for (List<String> notes : List.of(conditions.notes(), pointers.notes())) {
             notes.forEach(note -> gaps.add(MappingGap.at("", mapping.keys(), MappingGap.Kind.UNMATCHED_SELECTOR, note)));
         }
