@@ -350,7 +350,8 @@ class EveryEntryPointTest {
 
     private static boolean isGap(Fault fault, Checked checked) {
         boolean evident = fault.id().equals("constant-property");
-        return Stream.of(FindingKind.values()).anyMatch(kind -> kind.id().equals(fault.id()) && kind.effect(checked, evident).isGap());
+        return !fault.error()
+                && Stream.of(FindingKind.values()).anyMatch(kind -> kind.id().equals(fault.id()) && kind.effect(checked, evident).isGap());
     }
 
     private static Column command(String line) {
