@@ -107,7 +107,8 @@ class LostLinesTest {
     @Test
     void unusedFieldsAndValuesOfAConstantAreReported() throws IOException {
         String mapping = ADD + "'setup':{'/e':'boot'},'constants':{'Most':{'#first':'/most','else':9}}";
-        assertThat(runs(mapping, "{'e':'boot','Most':1}|{'e':'Add','have':3}")).containsExactly("0");
+        assertThat(runs(mapping, "{'e':'boot','Most':1}|{'e':'Add','have':3}")).containsExactly("3");
+        assertThat(runs(mapping, "{'e':'boot'}|{'e':'Add','have':3}")).containsExactly("0");
         assertThat(results.get(0).warnings()).anyMatch(warning -> warning.contains("no line gives Most at /most"));
         assertThat(runs(mapping, "{'e':'boot','most':5}|{'e':'Add','have':3,'most':1}")).containsExactly("0");
         assertThat(results.get(0).warnings()).anyMatch(warning -> warning.contains("log0:2 gives Most another value"));

@@ -214,10 +214,12 @@ class NothingDroppedTest {
     @Test
     void unusedPartsOfAMappingAreReportedForTheWholeRun() throws IOException {
         String keys = OWN + "'time':'/t','let':{'idle':'/t'},'checks':[{'expr':'have','at':'/h','optional':true},"
-                + "{'expr':'have = 0','when':{'/n':'b'}},{'expr':'FALSE','when':{'/e':'bump'}}],";
+                + "{'expr':'have = 0','when':{'/n':'b'}},{'expr':'FALSE','when':{'/e':'drop'}}],";
         ReplayResult merged = replay(keys, "{'n':'a','t':1,'e':'Bump','c':1}", "{'n':'b','t':2,'e':'Bump','c':1}");
-        expect(merged, 0, "not checked: /e = \"bump\"", "which the mapping reads: /h", "not checked: idle");
+        expect(merged, 0, "not checked: /e = \"drop\"", "which the mapping reads: /h", "not checked: idle");
         assertThat(merged.warnings()).noneMatch(warning -> warning.contains("/n = "));
+        expect(replay(keys.replace("drop", "bump"), "{'n':'a','t':1,'e':'Bump','c':1}", "{'n':'b','t':2,'e':'Bump','c':1}"), 3,
+                "unmatched-selector bump: REASON");
         expect(replay("'rules':[{'when':{'/e':'ad'},'steps':['Add']},{'steps':['Idle']}],", "{'e':'add'}"), 0, "/e = \"ad\"");
     }
 
