@@ -3,6 +3,7 @@ package dev.synod.audit;
 import dev.synod.explore.Conformance;
 import dev.synod.explore.Schedule;
 import dev.synod.replay.Replayer;
+import dev.synod.replay.result.TraceRule;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.PropertyChoice;
 import dev.synod.runtime.AlgorithmProvider;
@@ -162,7 +163,8 @@ final class InvariantCheck {
     /** Validates the runs. An invariant that cannot be evaluated in one, mostly for an infinite set, is dropped. */
     private Optional<Conformance.Failure> firstFailure(AlgorithmProvider<?, ?> algorithm, List<Schedule> schedules,
             PropertyChoice choice, Replayer replayer) {
-        try (Replayer checking = replayer.withProperties(choice)) {
+        // The findings about an invariant's text count in the check of its model, where they can be accepted.
+        try (Replayer checking = replayer.withProperties(choice).withRule(TraceRule.NONE)) {
             Conformance conformance = new Conformance(algorithm, checking);
             for (int i = 0; i < schedules.size(); i++) {
                 Conformance.Report run = conformance.check(List.of(schedules.get(i)), done -> { });
