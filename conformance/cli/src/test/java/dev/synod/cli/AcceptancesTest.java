@@ -624,7 +624,10 @@ class AcceptancesTest {
                 THEOREM %s
                 """.formatted(theorem);
         List<Object> prove = List.of("prove", module(body));
-        module(body + comment(id, CommandRun.of(prove).ending(3)));
+        String output = CommandRun.of(prove).ending(3);
+        assertThat(output).contains("leaves the result unknown").doesNotContain("Proved:");
+
+        module(body + comment(id, output));
         assertThat(CommandRun.of(prove).ending(0)).contains("accepted as " + id);
     }
 

@@ -179,7 +179,7 @@ class ProofReportTest {
         Path proof = module("Cites", COUNTER + "Invariant == TypeOK /\\ x >= 0\nTHEOREM Typed == Spec => []TypeOK BY Small");
 
         assertThat(text(page(0, proof))).contains("Typed proved");
-        assertThat(text(page(3, proof, Path.of("--strict")))).contains("The strict check").doesNotContain("Typed proved");
+        assertThat(text(page(3, proof, Path.of("--strict")))).contains("The check of the findings").doesNotContain("Typed proved");
     }
 
     @Test

@@ -31,6 +31,8 @@ public record ModuleResult(Path module, CheckedProof proof, List<ProofEntry> ent
         ProofSession session, Statements statements) {
     /** The name of the check that no model beside the module disagrees with the proof. */
     public static final String MODELS = "the proof covers the models beside it";
+    /** The name of the check that no finding keeps the module from counting as proved. */
+    public static final String FINDINGS = "The check of the findings";
     /** The name of the result for those failures of an induction that belong to none of the module's own theorems. */
     public static final String INDUCTION = "The induction";
 

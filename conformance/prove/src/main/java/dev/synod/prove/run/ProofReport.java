@@ -103,7 +103,9 @@ public record ProofReport(ModuleResult result, Map<String, Integer> bounds, Prin
     private String outcome(CheckedTheorem theorem) {
         String unproved = String.join(", ", theorem.upTo());
         String uses = unproved.isEmpty() ? "" : ", and uses " + unproved + ", which is not proved";
-        if (!theorem.isProved()) {
+        if (theorem.name().equals(ModuleResult.FINDINGS)) {
+            return "leaves the result unknown";
+        } else if (!theorem.isProved()) {
             long proved = theorem.leaves().stream().filter(leaf -> status(leaf).equals("proved")).count();
             String extent = ": " + proved + " of " + theorem.leaves().size() + " leaves are";
             return "is not proved" + (result.isAutomatic(theorem) ? uses : extent);

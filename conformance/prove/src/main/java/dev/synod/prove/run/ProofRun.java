@@ -373,7 +373,7 @@ final class ProofRun {
         ProofRule rule = new ProofRule(spec, modules.settings.strict());
         if (proof().verdict() == ProofVerdict.PROVED) {
             session.findings().stream().flatMap(found -> rule.objection(found).stream()).distinct()
-                    .forEach(why -> fail(modules.settings.strict() ? "The strict check" : "The check", tree.origin(), why));
+                    .forEach(why -> fail(ModuleResult.FINDINGS, tree.origin(), why));
         }
         session.replaceFindings(rule::reported);
     }
