@@ -36,6 +36,7 @@ class LaterSlipsTest {
             Init == x = 0 /\\ r = [state |-> "idle", n |-> <<0>>]
             Step == x' = 1 - x /\\ r' = r
             Put(n) == x' = n
+            Give(v, n) == v' = n
             Some == \\E n \\in 0..1 : Put(n)
             %s
             Next == Step \\/ A
@@ -70,6 +71,7 @@ class LaterSlipsTest {
         changed-and-unchanged ; x' = 5 /\\ UNCHANGED vars ; x' = 7 /\\ r' = r /\\ UNCHANGED x
         changed-and-unchanged ; (\\E n \\in {5} : Put(n)) /\\ UNCHANGED vars ; UNCHANGED <<r, x>> /\\ Put(7)
         changed-and-unchanged ; Put(7) /\\ UNCHANGED vars ; r' \\in {[r EXCEPT !.state = "a"]} /\\ UNCHANGED <<vars>>
+        changed-and-unchanged ; UNCHANGED x /\\ Give(r, r) /\\ Give(x, 5) ; UNCHANGED <<x>> /\\ Give(r, r) /\\ Give(x, 7)
         changed-and-unchanged ; Some /\\ UNCHANGED vars ; Some /\\ UNCHANGED <<x, r>>
         """)
     void aSecondSlipInAnActionIsFound(String id, String first, String second) throws IOException {

@@ -52,12 +52,12 @@ final class Contradictions {
         Exprs.conjuncts(action).stream().flatMap(conjunct -> branches(conjunct).stream()).forEach(branch -> walk(branch, all));
     }
 
-    private static void addUnfolded(Expr action, Set<Definition> entered, List<Expr> conjuncts) {
+    private static void addUnfolded(Expr action, Set<Expr> entered, List<Expr> conjuncts) {
         for (Expr conjunct : Exprs.conjuncts(action)) {
             Definition callee = Logic.callee(conjunct);
             if (callee == null) {
                 conjuncts.add(conjunct);
-            } else if (conjunct.level() == Level.ACTION && entered.add(callee)) {
+            } else if (conjunct.level() == Level.ACTION && entered.add(conjunct)) {
                 addUnfolded(Exprs.unfold(callee, conjunct.parts()), entered, conjuncts);
             }
         }
