@@ -7,6 +7,7 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
@@ -35,10 +36,20 @@ final class TheoremSlips {
                 WrittenSlips slips = new WrittenSlips(spec, Stream.concat(premises.stream(), assumptions.stream()).toList());
                 found.addAll(slips.inProperty("the theorem", conclusion, _ -> false));
                 InitialPredicates.withoutBox(conclusion).filter(predicate -> isOwn && !InitialPredicates.isNamedSo(predicate))
+                        .filter(predicate -> !isClaimedAlways(predicate, spec))
                         .ifPresent(predicate -> found.add(initialOnly(spec, predicate)));
             }
         }
         return found.stream().distinct().toList();
+    }
+
+    /** No check is lost if another theorem has the same predicate after {@code []}. */
+    private static boolean isClaimedAlways(Expr predicate, ResolvedSpec spec) {
+        return spec.statements().stream().filter(step -> step.position().module().equals(spec.name()))
+                .flatMap(step -> step.claim() instanceof Step.Assert theorem ? Stream.of(theorem.statement()) : Stream.empty())
+                .filter(statement -> !premises(statement).isEmpty())
+                .flatMap(statement -> Exprs.conjuncts(statement.parts().getLast()).stream())
+                .anyMatch(claim -> claim.is(Builtin.ALWAYS) && Exprs.same(claim.parts().getFirst(), predicate));
     }
 
     /** Returns what stands before {@code =>} or PROVE. */
