@@ -160,4 +160,6 @@ THEOREM GoesOn == FinitePulses /\ Fairness => PulsesGoOn
   BY DEF Whole, ClientsOK, ClientTypes, Behind
 <1> QED
   BY <1>3, <1>4, <1>5, Always, PTL
+
+\* synod: accept absent-value Pulse: Alphabet also lists the messages of the other synchronizers
 =============================================================================
