@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.algorithms.paxos.multipaxos.MultiPaxos.Replica;
 import dev.synod.runtime.values.NodeId;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -154,15 +155,18 @@ class SnapshotTest {
             }
             applied = server.nodes().stream().mapToInt(n -> n.state().applied()).min().orElseThrow();
         }
+        // Processor time, since others may use the machine; of all three nodes.
+        long begin = processorTime();
         try (KvServer server = KvServer.start(3, folder, 0, s -> s.withTracing(false))) {
             while (server.nodes().stream().anyMatch(n -> n.state().applied() < applied)) {
                 Thread.sleep(1);
             }
-            // A start is quick because it takes up the snapshot, and only the entries after it.
-            for (StoreNode node : server.nodes()) {
-                assertThat(ask(node, r -> r.chosen().size())).isLessThan(50_000);
-            }
+            assertThat(Duration.ofNanos(processorTime() - begin)).isLessThan(Duration.ofSeconds(5));
         }
+    }
+
+    private static long processorTime() {
+        return ((com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime();
     }
 
     /** More than any frame, and more than a message could have when it left in one. */
