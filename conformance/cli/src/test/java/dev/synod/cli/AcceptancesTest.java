@@ -632,6 +632,20 @@ class AcceptancesTest {
     }
 
     @Test
+    void anInvariantOfAnotherSpecificationExcusesNoMissingBox() throws IOException {
+        Path module = module("""
+                VARIABLE pc
+                Spec == pc = "idle" /\\ [][pc' = "critical"]_pc
+                Still == pc = "idle" /\\ [][pc' = pc]_pc
+                Out == pc # "critical"
+                Invariant == pc = "idle"
+                THEOREM Still => []Out
+                THEOREM Spec => Out BY DEF Spec, Out
+                """);
+        assertThat(CommandRun.of(List.of("prove", module)).ending(3)).contains("accept initial-property Out: REASON");
+    }
+
+    @Test
     void aStrictProofIsUnknownUntilItsWarningIsAccepted() throws IOException {
         String body = "THEOREM RandomElement({1, 2}) = RandomElement({1, 2}) OBVIOUS\n";
         List<Object> strict = List.of("prove", module(body), "--strict");

@@ -36,18 +36,19 @@ final class TheoremSlips {
                 WrittenSlips slips = new WrittenSlips(spec, Stream.concat(premises.stream(), assumptions.stream()).toList());
                 found.addAll(slips.inProperty("the theorem", conclusion, _ -> false));
                 InitialPredicates.withoutBox(conclusion).filter(predicate -> isOwn && !InitialPredicates.isNamedSo(predicate))
-                        .filter(predicate -> !isClaimedAlways(predicate, spec))
+                        .filter(predicate -> !isClaimedAlways(predicate, premises, spec))
                         .ifPresent(predicate -> found.add(initialOnly(spec, predicate)));
             }
         }
         return found.stream().distinct().toList();
     }
 
-    /** No check is lost if another theorem has the same predicate after {@code []}. */
-    private static boolean isClaimedAlways(Expr predicate, ResolvedSpec spec) {
+    /** No check is lost if another theorem has the same premises, and the same predicate after {@code []}. */
+    private static boolean isClaimedAlways(Expr predicate, List<Expr> given, ResolvedSpec spec) {
         return spec.statements().stream().filter(step -> step.position().module().equals(spec.name()))
                 .flatMap(step -> step.claim() instanceof Step.Assert theorem ? Stream.of(theorem.statement()) : Stream.empty())
                 .filter(statement -> !premises(statement).isEmpty())
+                .filter(statement -> premises(statement).stream().allMatch(own -> given.stream().anyMatch(each -> Exprs.same(own, each))))
                 .flatMap(statement -> Exprs.conjuncts(statement.parts().getLast()).stream())
                 .anyMatch(claim -> claim.is(Builtin.ALWAYS) && Exprs.same(claim.parts().getFirst(), predicate));
     }
