@@ -231,9 +231,7 @@ public class PlainValues {
     private Value remembered() {
         int start = at;
         int hash = skim();
-        int length = at - start;
-        if (length > MAX_REMEMBERED) {
-            at = start;
+        if (at == start) {
             return composed();
         }
         int slot = (hash ^ hash >>> 12) & SLOTS - 1;
@@ -252,13 +250,13 @@ public class PlainValues {
         return value;
     }
 
-    /** Goes behind the brackets that open here; returns a hash of what is between them. */
+    /** Goes behind the brackets that open here, if they close soon enough to be remembered; returns a hash of what is between them. */
     private int skim() {
         int hash = 0;
         int open = 0;
         boolean quoted = false;
-        int i = at;
-        for (; i < end; i++) {
+        int limit = at + Math.min(end - at, MAX_REMEMBERED);
+        for (int i = at; i < limit; i++) {
             byte b = text[i];
             hash = hash * 31 + b;
             if (b == '"') {
@@ -277,7 +275,7 @@ public class PlainValues {
                 }
             }
         }
-        throw NotPlain.INSTANCE;
+        return 0;
     }
 
     private Value composed() {
@@ -382,36 +380,35 @@ public class PlainValues {
         throw NotPlain.INSTANCE;
     }
 
-    /** Reads the rest of a string that is not plain ASCII. */
+    /** Reads the rest of a string that is not plain ASCII. Each escape stands for an ASCII character, so the bytes are decoded once. */
     private Value.Str otherString(int start) {
-        StringBuilder read = new StringBuilder();
-        int from = start;
+        int length = at - start;
+        byte[] unescaped = Arrays.copyOfRange(text, start, at + 64);
+        boolean ascii = true;
         for (; at < end; at++) {
             byte b = text[at];
             if (b == '"') {
-                read.append(decoded(from, at++));
-                return new Value.Str(read.toString());
+                at++;
+                return new Value.Str(ascii ? new String(unescaped, 0, length, StandardCharsets.ISO_8859_1) : decoded(unescaped, length));
             } else if (b == '\\') {
-                read.append(decoded(from, at++)).append(escaped());
-                from = at + 1;
-            } else if (b >= 0 && b < ' ') {
+                at++;
+                b = (byte) escaped();
+            } else if (b < 0) {
+                ascii = false;
+            } else if (b < ' ') {
                 break;
             }
+            if (length == unescaped.length) {
+                unescaped = Arrays.copyOf(unescaped, length + Math.min(length, end - at));
+            }
+            unescaped[length++] = b;
         }
         throw NotPlain.INSTANCE;
     }
 
-    private String decoded(int from, int to) {
-        boolean ascii = true;
-        for (int i = from; i < to; i++) {
-            ascii &= text[i] >= 0;
-        }
-        if (ascii) {
-            // Between escapes there is mostly little, and a decoder would cost more than all the rest.
-            return new String(text, from, to - from, StandardCharsets.US_ASCII);
-        }
+    private String decoded(byte[] bytes, int length) {
         try {
-            return from == to ? "" : utf8.decode(ByteBuffer.wrap(text, from, to - from)).toString();
+            return utf8.decode(ByteBuffer.wrap(bytes, 0, length)).toString();
         } catch (CharacterCodingException e) {
             throw NotPlain.INSTANCE;
         }

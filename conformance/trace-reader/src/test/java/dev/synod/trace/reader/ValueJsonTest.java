@@ -10,6 +10,7 @@ import dev.synod.trace.ValueJson;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,26 @@ class ValueJsonTest {
             byte[] json = ValueJson.text(value).getBytes(StandardCharsets.UTF_8);
             assertThat(ValueJson.read(json, "t")).as("seed %d: %s", seed, value).isEqualTo(value);
             assertThat(TraceReader.value(json, "t")).as("seed %d: %s", seed, value).isEqualTo(value);
+        }
+    }
+
+    /** The lengths cross those at which the reader's buffer grows, and at which it stops remembering values. */
+    @Test
+    void aStringOfAnyLengthComesBack() {
+        long seed = Long.getLong("synod.seed", 1);
+        SplittableRandom random = new SplittableRandom(seed);
+        for (int length = 0; length < 600; length++) {
+            StringBuilder mixed = new StringBuilder();
+            while (mixed.length() < length) {
+                mixed.append(text(random));
+            }
+            for (String text : List.of(mixed.toString(), "\"".repeat(length), "a".repeat(length) + "\n", "\n" + "a".repeat(length))) {
+                Value value = new Value.Tup(List.of(new Value.Tup(List.of(Value.of(text))), Value.of(text)));
+                byte[] json = ValueJson.text(value).getBytes(StandardCharsets.UTF_8);
+                assertThat(ValueJson.read(json, "t")).as("seed %d", seed).isEqualTo(value);
+                byte[] cut = Arrays.copyOf(json, random.nextInt(json.length));
+                assertThatThrownBy(() -> ValueJson.read(cut, "t"), "seed %d", seed).isInstanceOf(TraceFormatException.class);
+            }
         }
     }
 
@@ -64,6 +85,7 @@ class ValueJsonTest {
     @Test
     void bytesThatAreNotUtf8AreRefused() {
         for (byte[] bytes : List.of(new byte[] {'"', (byte) 0xc0, (byte) 0x80, '"'}, new byte[] {'"', (byte) 0xff, '"'},
+                new byte[] {'"', (byte) 0xc3, '\\', 'n', (byte) 0xa4, '"'},
                 new byte[] {'"', (byte) 0xed, (byte) 0xa0, (byte) 0x80, '"'})) {
             assertThatThrownBy(() -> ValueJson.read(bytes, "wire")).isInstanceOf(TraceFormatException.class);
         }
