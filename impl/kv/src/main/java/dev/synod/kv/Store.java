@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.algorithms.paxos.multipaxos.MultiPaxos;
 import dev.synod.files.Hashes;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -167,12 +168,9 @@ final class Store {
     }
 
     private static byte[] bytes(String text) {
-        byte[] bytes = new byte[2 * text.length()];
-        for (int i = 0; i < text.length(); i++) {
-            bytes[2 * i] = (byte) (text.charAt(i) >> Byte.SIZE);
-            bytes[2 * i + 1] = (byte) text.charAt(i);
-        }
-        return bytes;
+        ByteBuffer bytes = ByteBuffer.allocate(Character.BYTES * text.length());
+        bytes.asCharBuffer().put(text.toCharArray());
+        return bytes.array();
     }
 
     private Outcome executeOnce(Request request, String operation) {

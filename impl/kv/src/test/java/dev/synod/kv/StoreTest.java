@@ -42,6 +42,12 @@ class StoreTest {
         assertThat(other.compared()).isEqualTo(1);
     }
 
+    /** Logs and snapshots store these hashes, and a node that computes another one stops. */
+    @Test
+    void theHashIsTheOneThatLedgersStore() {
+        assertThat(filled(3, "\ud800").hashToCompare()).isEqualTo("881856f7ad8928bbc2688c9c147625c3b7295b6662db3d1604d3b61d96acd799");
+    }
+
     /** However long ago, and if what a disk makes of it looks the same. */
     @ParameterizedTest
     @ValueSource(strings = {"another", "?"})
