@@ -22,8 +22,8 @@ public final class Limits {
     /** How many commands may be under way, so that a leader that replaces another one is soon through with what was begun. */
     static final int SLOTS_UNDER_WAY = 1 << 10;
 
-    /** How many bytes of commands a log has, at least, before a snapshot takes their place. */
-    static final long LOG = 1 << 23;
+    /** How many bytes of commands a log has, at least, before a snapshot takes their place. A start applies all of them again. */
+    static final long LOG = 1 << 22;
 
     /** Something is too large, with the status that HTTP has for it. */
     public static final class TooLargeException extends IllegalArgumentException {
