@@ -40,6 +40,8 @@ class AcceptancesTest {
             Next == Take \\/ Give
             Free == ~held
             Stays == [](held => []held)
+            Taken == <>held
+            Partly == [](a = 0) /\\ ~<>held
             Both == Free /\\ [](a = 0)
             Framed == Free /\\ [][a' = a]_a
             Frozen == [][held' = held]_<<1>>
@@ -406,7 +408,11 @@ class AcceptancesTest {
     @Test
     void aNamedPropertyMustBeChecked() throws IOException {
         List<String> events = List.of(step("p", "Take"), step("p", "Give"));
-        isUnknownUntilAccepted("not-honoured", events, "--property", "Stays");
+        isUnknownUntilAccepted("not-honoured", events, "--property", "Taken");
+        isUnknownUntilAccepted("unchecked-safety", events, "--property", "Stays");
+        isUnknownUntilAccepted("unchecked-safety", events, "--cfg", write("Stays.cfg", "PROPERTY Stays").toString());
+        isUnknownUntilAccepted("unchecked-safety", events, "--property", "Partly");
+        assertThat(replay(events, List.of("--cfg", write("Taken.cfg", "PROPERTY Taken").toString())).ending(0)).contains("not-honoured");
         isUnknownUntilAccepted("initial-property", events, "--property", "Free");
         assertThat(replay(events, List.of("--accept", "not-honoured Stays: REASON")).status()).isEqualTo(2);
         assertThat(replay(events, List.of("--accept", "dead-action Take: spare")).status()).isEqualTo(2);

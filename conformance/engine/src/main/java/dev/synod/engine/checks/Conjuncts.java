@@ -23,7 +23,7 @@ final class Conjuncts {
                 ? plain.parts().stream().flatMap(part -> of(part).stream()).toList() : List.of(plain);
     }
 
-    private static Expr unfolded(Expr formula) {
+    static Expr unfolded(Expr formula) {
         if (formula.level().atMost(Level.STATE)) {
             return formula;
         } else if (formula instanceof Expr.Let let) {

@@ -196,12 +196,21 @@ public record Formulas(ResolvedSpec spec, LoadRequest request) {
         return under(Keyword.PROPERTY).values().stream().anyMatch(Conjuncts::hasLiveness);
     }
 
+    /** Returns whether a finite run may violate the property of a name; true if the module does not define it. */
+    public boolean hasSafety(String property) {
+        Symbol symbol = spec.names().get(property);
+        return symbol == null || symbol.arity() > 0 || !(isTrue(Exprs.name(symbol)) || PureLiveness.is(Exprs.name(symbol)));
+    }
+
     /** Returns the finding about parts of a property that a tool with finite runs cannot check. */
     public Finding unchecked(String property, boolean wholly, List<Expr> parts) {
-        return Finding.of(FindingKind.NOT_HONOURED, request.placeOf(Keyword.PROPERTY, property),
-                (wholly ? "the property " : "a part of the property ") + property + " is not checked, because only state predicates,"
-                        + " []P and [][A]_v are checked on a finite trace: "
-                        + parts.stream().map(part -> spec.text(part.position()).replaceAll("\\s+", " ")).distinct()
-                                .collect(Collectors.joining("; ")), "").about(wholly ? List.of(property) : List.of());
+        Place place = request.placeOf(Keyword.PROPERTY, property);
+        List<Expr> safety = parts.stream().filter(part -> !PureLiveness.is(part)).toList();
+        String message = (wholly ? "the property " : "a part of the property ") + property + " is not checked, because only state"
+                + " predicates, []P and [][A]_v are checked on a finite trace: " + (safety.isEmpty() ? parts : safety).stream()
+                        .map(part -> spec.text(part.position()).replaceAll("\\s+", " ")).distinct().collect(Collectors.joining("; "));
+        return safety.isEmpty() ? Finding.of(FindingKind.NOT_HONOURED, place, message, "").about(wholly ? List.of(property) : List.of())
+                : Finding.of(FindingKind.UNCHECKED_SAFETY, place, message, "A finite trace may violate it, so write it in these forms,"
+                        + " such as [][P => P']_v for [](P => []P), or leave it to a model check").about(List.of(property));
     }
 }

@@ -18,6 +18,8 @@ import dev.synod.spec.checks.RefusedException;
 import dev.synod.spec.config.Configuration;
 import dev.synod.spec.config.TlaValue;
 import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Severity;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -77,10 +79,19 @@ public final class ModelLoader {
         ModelChecks checks = check(source, request);
         checks.findings().forEach(warnings);
         Model model = Model.of(of(source, checks.configuration()).engine(request, warnings), checks.configuration());
-        model.liveness().stream().map(Model.Temporal::name).distinct().forEach(name -> warnings.accept(checks.formulas().unchecked(name,
-                model.checks().stream().noneMatch(check -> check.name().equals(name)),
-                model.liveness().stream().filter(part -> part.name().equals(name)).map(part -> part.formula().expr()).toList())));
+        List<Finding> unchecked = model.liveness().stream().map(Model.Temporal::name).distinct()
+                .map(name -> unchecked(checks, model, name)).toList();
+        RefusedException.unlessErrors(unchecked).forEach(warnings);
         return model;
+    }
+
+    /** Returns the finding about a property's unchecked parts. Nothing accepts a finding here, so unchecked safety is an error. */
+    private static Finding unchecked(ModelChecks checks, Model model, String name) {
+        Finding found = checks.formulas().unchecked(name,
+                model.checks().stream().noneMatch(check -> check.name().equals(name)),
+                model.liveness().stream().filter(part -> part.name().equals(name)).map(part -> part.formula().expr()).toList());
+        return found.kind() != FindingKind.UNCHECKED_SAFETY ? found
+                : new Finding(found.kind(), Severity.ERROR, found.place(), found.message(), found.remedy(), found.names());
     }
 
     /** Loads a module with a TLC configuration, and with the modules and Java operators of some folders and jars. */

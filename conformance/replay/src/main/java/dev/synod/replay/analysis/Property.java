@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A property, divided into parts that can be judged on single states and steps.
  *
- * @param unjudged the conjuncts that no finite trace can violate
+ * @param unjudged the conjuncts of any other form
  * @param broken   why it could not be divided; null if it could
  */
 @NullMarked

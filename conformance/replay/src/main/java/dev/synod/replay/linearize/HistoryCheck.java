@@ -7,7 +7,6 @@ import dev.synod.engine.model.Model;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
-import dev.synod.replay.analysis.Property;
 import dev.synod.replay.history.FailureView;
 import dev.synod.replay.history.History;
 import dev.synod.replay.history.Linearizability;
@@ -26,7 +25,6 @@ import dev.synod.spec.config.Configuration;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.limit.TimedTask;
-import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.text.UnusableInputException;
 import dev.synod.spec.text.Words;
 import dev.synod.trace.TraceHeader;
@@ -194,7 +192,9 @@ public final class HistoryCheck {
         HistorySearch.Outcome outcome = search.outcome();
         Parts.Part<State> failure = outcome.failure();
         if (failure == null) {
-            List<String> unchecked = specification.configuration().properties().properties().stream().filter(this::mayBeViolated).toList();
+            // A configuration may list pure liveness for its model alone.
+            List<String> unchecked = specification.configuration().properties().properties().stream()
+                    .filter(specification.formulas()::hasSafety).toList();
             if (!unchecked.isEmpty()) {
                 return unknown("a linearization was found, but PROPERTY " + String.join(", ", unchecked) + " was not checked on it. "
                         + "List state predicates under INVARIANT, and give --cfg a file without the other properties");
@@ -212,15 +212,6 @@ public final class HistoryCheck {
             return result(Verdict.UNKNOWN, "unknown: no linearization was found, but " + search.missed(), List.of(), List.of(), null);
         }
         return refuted(failure, outcome.used(), invariants);
-    }
-
-    /** Returns whether a finite history may violate a property. A configuration may list pure liveness for its model alone. */
-    private boolean mayBeViolated(String name) {
-        if (specification.formulas().spec().names().get(name) instanceof Definition operator && operator.arity() == 0) {
-            Property property = Property.temporal(specification, name, operator);
-            return !property.parts().isEmpty() || property.broken() != null;
-        }
-        return true;
     }
 
     private static List<ActionCall> withoutIncomplete(List<ActionCall> all) {

@@ -6,10 +6,10 @@ import dev.synod.engine.TemporalFormula;
 import dev.synod.engine.TemporalFormula.Part;
 import dev.synod.engine.TemporalFormula.When;
 import dev.synod.engine.checks.Formulas;
+import dev.synod.engine.checks.PureLiveness;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.model.Behaviour;
 import dev.synod.replay.source.SpecException;
-import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import java.util.List;
@@ -58,30 +58,12 @@ record Behaviours(Behaviour behaviour, List<Item> liveness) {
         TemporalFormula formula = TemporalFormula.of(specification.body(), engine, evaluator);
         List<Part> steps = formula.parts(When.STEP);
         Optional<Expr> ignored = Stream.of(formula.parts(When.ALWAYS).stream().map(Part::expr), steps.stream().skip(1).map(Part::expr),
-                formula.rest().stream().map(Item::expr).filter(expr -> !promises(expr, engine))).flatMap(exprs -> exprs).findFirst();
+                formula.rest().stream().map(Item::expr).filter(expr -> !PureLiveness.is(expr))).flatMap(exprs -> exprs).findFirst();
         if (ignored.isPresent()) {
             throw new SpecException(formulas.ignored(specification.name(), ignored.get()).toString());
         } else if (steps.isEmpty() || steps.get(0).around().stream().anyMatch(Expr.Bind.class::isInstance)) {
             throw new SpecException(specification.position() + ": the specification has no next-state relation");
         }
         return new Behaviours(Behaviour.of(engine, formula).unfolded(engine), formula.rest());
-    }
-
-    /** Returns whether a formula demands only that something happens eventually or again and again. */
-    private static boolean promises(Expr expr, Engine engine) {
-        Definition definition = engine.definition(expr);
-        if (expr instanceof Expr.Op op) {
-            return switch (op.operator()) {
-                case WEAK_FAIRNESS, STRONG_FAIRNESS, EVENTUALLY, LEADS_TO -> true;
-                case ALWAYS, AND -> op.operands().stream().allMatch(part -> promises(part, engine));
-                case OR -> op.operands().stream().anyMatch(part -> promises(part, engine));
-                case IMPLIES -> promises(op.operand(1), engine);
-                default -> false;
-            };
-        } else if (expr instanceof Expr.Let || expr instanceof Expr.Instantiated
-                || expr instanceof Expr.Bind bind && (bind.binder() == Binder.FOR_ALL || bind.binder() == Binder.EXISTS)) {
-            return promises(expr.parts().get(expr.parts().size() - 1), engine);
-        }
-        return definition != null && definition.kind() == Definition.Kind.OPERATOR && promises(definition.body(), engine);
     }
 }

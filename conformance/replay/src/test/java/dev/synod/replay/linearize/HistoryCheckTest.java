@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HistoryCheckTest {
@@ -112,38 +111,6 @@ class HistoryCheckTest {
                 {"process":0,"type":"ok","f":"remove","value":null}
                 """);
         assertThatThrownBy(() -> check("Stack", history, 100)).hasMessageContainingAll("history.json:6", "the result of other calls");
-    }
-
-    /** The history violates each property that has a safety part. */
-    @ParameterizedTest
-    @CsvSource({"Grows, UNKNOWN", "Small, UNKNOWN", "Both, UNKNOWN", "Each, UNKNOWN", "Misspelt, UNKNOWN", "Ends Grows, UNKNOWN",
-        "Ends, LINEARIZABLE"})
-    void aPropertyThatTheHistoryMayViolateIsNoPass(String properties, Verdict expected) throws IOException {
-        Path module = Files.writeString(folder.resolve("Cell.tla"), """
-                ---- MODULE Cell ----
-                EXTENDS Naturals
-                VARIABLE x
-                Init == x = 0
-                Write(v) == x' = v
-                Next == \\E v \\in 0..9 : Write(v)
-                Grows == [][x' >= x]_x
-                Small == [](x < 2)
-                Ends == <>(x = 9)
-                Both == Ends /\\ Grows
-                Each == \\A v \\in 1..2 : [](x # v)
-                ====
-                """);
-        Files.writeString(folder.resolve("Cell.cfg"), "INIT Init NEXT Next PROPERTY " + properties);
-        Path history = Files.writeString(folder.resolve("history.json"), """
-                {"process":0,"type":"invoke","f":"write","value":2}
-                {"process":0,"type":"ok","f":"write","value":2}
-                {"process":0,"type":"invoke","f":"write","value":1}
-                {"process":0,"type":"ok","f":"write","value":1}
-                """);
-        HistoryCheck.Result result = HistoryCheck.of(history,
-                new HistoryCheck.Request(module, new SpecFolders(List.of()), null, List.of(), Set.of(), null, List.of(), 100));
-        assertThat(result.verdict()).isEqualTo(expected);
-        assertThat(String.join("\n", result.lines())).contains("not-honoured");
     }
 
     /** A low limit on candidates sends small histories through the guess and the abstraction. */

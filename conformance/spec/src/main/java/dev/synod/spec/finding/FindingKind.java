@@ -89,6 +89,7 @@ public enum FindingKind {
     LINE_ORDER(Severity.WARNING, on(Effect.OMISSION, TRACES)),
     MERGED_ORDER(Severity.WARNING),
     UNCHECKED_EVENTS(Severity.WARNING, on(Effect.OMISSION, TRACES)),
+    UNCHECKED_SAFETY(Severity.WARNING, on(Effect.OMISSION, TRACES)),
     SLOW_GUARD(Severity.NOTE),
     INPUT_WARNING(Severity.WARNING),
     PENDING_CALLS(Severity.NOTE),
