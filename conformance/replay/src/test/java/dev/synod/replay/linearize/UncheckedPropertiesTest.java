@@ -35,6 +35,7 @@ class UncheckedPropertiesTest {
                 Write(v) == x' = v
                 Next == \\E v \\in 0..9 : Write(v)
                 Not(F) == ~F
+                Never == FALSE
                 Ends == <>(x = 9)
                 P == %s
                 ====
@@ -58,7 +59,7 @@ class UncheckedPropertiesTest {
         "[](x = 5 => [](x = 5))", "\\E v \\in 3..4 : [](x < v)", "<>(x = 5) <=> FALSE", "IF <>(x = 5) THEN FALSE ELSE TRUE",
         "x = 5 ~> FALSE", "[](x < 3 /\\ <>(x = 0))", "[][](x < 3)", "[](\\A v \\in 3..5 : [](x # v))", "TRUE => [](x < 3)",
         "IF 1 = 1 THEN [](x < 3) ELSE TRUE", "[](x < 3) \\/ [](x > 7)", "~(<>(x = 5) /\\ <>(x = 1))", "~([](x < 9) => <>(x = 5))",
-        "LET Q == [](x < 3) IN Q"})
+        "LET Q == [](x < 3) IN Q", "x = 5 ~> Never"})
     void aHistoryThatViolatesThePropertyIsNoPass(String formula) throws IOException {
         assertThat(verdict(formula, "PROPERTY Ends P")).isEqualTo(Verdict.UNKNOWN);
     }
