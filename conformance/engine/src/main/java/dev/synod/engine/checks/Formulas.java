@@ -147,13 +147,8 @@ public record Formulas(ResolvedSpec spec, LoadRequest request) {
     }
 
     private static boolean isTrue(Expr formula) {
-        return standsFor(formula, Builtin.TRUE);
-    }
-
-    /** Returns whether a formula is a literal, or a name that is defined as that literal. */
-    static boolean standsFor(Expr formula, Builtin literal) {
-        return formula.is(literal) || formula instanceof Expr.Call call && call.symbol() instanceof Definition named
-                        && named.kind() == Definition.Kind.OPERATOR && !named.source().builtIn() && standsFor(named.body(), literal);
+        return formula.is(Builtin.TRUE) || formula instanceof Expr.Call call && call.symbol() instanceof Definition named
+                        && named.kind() == Definition.Kind.OPERATOR && !named.source().builtIn() && isTrue(named.body());
     }
 
     private Optional<Finding> subscript(String name, Expr specification) {

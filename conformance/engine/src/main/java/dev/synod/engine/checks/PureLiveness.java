@@ -3,6 +3,9 @@ package dev.synod.engine.checks;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Symbol;
 import org.jspecify.annotations.NullMarked;
 
 /** Recognizes the formulas that only an infinite behaviour can violate. */
@@ -13,21 +16,35 @@ public final class PureLiveness {
 
     /**
      * Returns whether a formula demands only that something happens eventually or again and again. Any other form counts as safety, so a
-     * doubt does not excuse a check that is left out. Apart from FALSE and its names, what is awaited is taken to be satisfiable.
+     * doubt does not excuse a check that is left out. That includes {@code []P => []Q}, whose author expects Q to be checked.
      */
     public static boolean is(Expr formula) {
         return switch (Conjuncts.unfolded(formula)) {
             case Expr.Op op -> switch (op.operator()) {
-                case WEAK_FAIRNESS, STRONG_FAIRNESS -> true;
-                case EVENTUALLY, LEADS_TO -> !Formulas.standsFor(op.operands().getLast(), Builtin.FALSE);
+                case TRUE, WEAK_FAIRNESS, STRONG_FAIRNESS -> true;
+                case EVENTUALLY, LEADS_TO -> canBeAwaited(op.operands().getLast());
+                case NOT -> Conjuncts.unfolded(op.operand(0)) instanceof Expr.Op always && always.is(Builtin.ALWAYS)
+                        && canBeAwaited(always.operand(0));
                 case ALWAYS, AND -> op.operands().stream().allMatch(PureLiveness::is);
                 case OR -> op.operands().stream().anyMatch(PureLiveness::is);
                 case IMPLIES -> is(op.operand(1));
+                case IF -> is(op.operand(1)) && is(op.operand(2));
                 default -> false;
             };
             case Expr.Instantiated instance -> is(instance.body());
-            case Expr.Bind bind -> (bind.binder() == Binder.FOR_ALL || bind.binder() == Binder.EXISTS) && is(bind.body());
+            case Expr.Bind bind -> (bind.binder() == Binder.FOR_ALL || bind.binder() == Binder.EXISTS && hasConstantSets(bind))
+                    && is(bind.body());
             default -> false;
         };
+    }
+
+    /** No step makes a constant formula true: {@code P ~> 1 = 2} says {@code []~P}. Any other formula is taken to be satisfiable. */
+    private static boolean canBeAwaited(Expr goal) {
+        return goal.level() != Level.CONSTANT && Exprs.declared(goal).stream().anyMatch(Symbol.Declared::isVariable);
+    }
+
+    /** A set that depends on the state may be empty in some state, which then violates the existential quantifier. */
+    private static boolean hasConstantSets(Expr.Bind bind) {
+        return bind.ranges().stream().map(Expr.Range::set).allMatch(set -> set == null || set.level() == Level.CONSTANT);
     }
 }

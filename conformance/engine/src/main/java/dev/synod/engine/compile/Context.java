@@ -5,8 +5,10 @@ import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.spec.resolved.Symbol.Bound;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -86,6 +88,21 @@ public final class Context {
 
     /** An expression with the meanings of its free symbols. */
     public record Item(Expr expr, Context context) {
+        /** Returns the expression with the arguments in place of its parameters, also within the LET definitions that it uses. */
+        public Expr withArguments() {
+            Map<Symbol, Expr> meanings = new HashMap<>();
+            for (Symbol free : Exprs.free(expr)) {
+                Item argument = context.argument(free);
+                if (argument != null) {
+                    meanings.put(free, argument.withArguments());
+                } else if (free instanceof Definition nested && nested.kind() == Definition.Kind.OPERATOR) {
+                    Expr meaning = nested.arity() == 0 ? nested.body()
+                            : new Expr.Lambda(nested.parameters(), nested.body(), nested.position());
+                    meanings.put(free, new Item(meaning, context).withArguments());
+                }
+            }
+            return Exprs.substitute(expr, meanings);
+        }
     }
 
     private Context(Shape shape, @Nullable Context outer, @Nullable Value value) {

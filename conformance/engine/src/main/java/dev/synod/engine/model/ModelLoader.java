@@ -89,7 +89,7 @@ public final class ModelLoader {
     private static Finding unchecked(ModelChecks checks, Model model, String name) {
         Finding found = checks.formulas().unchecked(name,
                 model.checks().stream().noneMatch(check -> check.name().equals(name)),
-                model.liveness().stream().filter(part -> part.name().equals(name)).map(part -> part.formula().expr()).toList());
+                model.liveness().stream().filter(part -> part.name().equals(name)).map(part -> part.formula().withArguments()).toList());
         return found.kind() != FindingKind.UNCHECKED_SAFETY ? found
                 : new Finding(found.kind(), Severity.ERROR, found.place(), found.message(), found.remedy(), found.names());
     }

@@ -62,7 +62,7 @@ public record Property(String name, Expr definition, List<Part> parts, List<Expr
         try {
             TemporalFormula formula = TemporalFormula.of(operator.body(), specification.engine(), specification.evaluator());
             return new Property(name, operator.body(), formula.parts().stream().map(part -> part(specification, part)).toList(),
-                    formula.rest().stream().map(Item::expr).toList(), null);
+                    formula.rest().stream().map(Item::withArguments).toList(), null);
         } catch (EvalException | LimitException e) {
             return new Property(name, operator.body(), List.of(), List.of(), Evaluation.message(e));
         }

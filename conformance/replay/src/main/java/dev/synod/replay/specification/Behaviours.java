@@ -58,7 +58,8 @@ record Behaviours(Behaviour behaviour, List<Item> liveness) {
         TemporalFormula formula = TemporalFormula.of(specification.body(), engine, evaluator);
         List<Part> steps = formula.parts(When.STEP);
         Optional<Expr> ignored = Stream.of(formula.parts(When.ALWAYS).stream().map(Part::expr), steps.stream().skip(1).map(Part::expr),
-                formula.rest().stream().map(Item::expr).filter(expr -> !PureLiveness.is(expr))).flatMap(exprs -> exprs).findFirst();
+                formula.rest().stream().map(Item::withArguments).filter(expr -> !PureLiveness.is(expr)))
+                .flatMap(exprs -> exprs).findFirst();
         if (ignored.isPresent()) {
             throw new SpecException(formulas.ignored(specification.name(), ignored.get()).toString());
         } else if (steps.isEmpty() || steps.get(0).around().stream().anyMatch(Expr.Bind.class::isInstance)) {
