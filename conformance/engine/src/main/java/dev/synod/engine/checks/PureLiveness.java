@@ -3,9 +3,7 @@ package dev.synod.engine.checks;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Expr;
-import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
-import dev.synod.spec.resolved.Symbol;
 import org.jspecify.annotations.NullMarked;
 
 /** Recognizes the formulas that only an infinite behaviour can violate. */
@@ -40,7 +38,9 @@ public final class PureLiveness {
 
     /** No step makes a constant formula true: {@code P ~> 1 = 2} says {@code []~P}. Any other formula is taken to be satisfiable. */
     private static boolean canBeAwaited(Expr goal) {
-        return goal.level() != Level.CONSTANT && Exprs.declared(goal).stream().anyMatch(Symbol.Declared::isVariable);
+        Expr plain = Conjuncts.unfolded(goal);
+        return plain.level() == Level.TEMPORAL ? plain.parts().stream().anyMatch(PureLiveness::canBeAwaited)
+                : plain.level() != Level.CONSTANT;
     }
 
     /** A set that depends on the state may be empty in some state, which then violates the existential quantifier. */
