@@ -11,6 +11,7 @@ import dev.synod.replay.history.Linearizer;
 import dev.synod.replay.linearize.HistoryCheck;
 import dev.synod.replay.report.TraceJson;
 import dev.synod.replay.result.Timeline;
+import dev.synod.replay.result.TraceRule;
 import dev.synod.replay.source.SpecException;
 import dev.synod.spec.text.Durations;
 import dev.synod.spec.text.UnusableInputException;
@@ -62,6 +63,9 @@ final class LinearizeCommand implements Callable<Integer> {
     @Mixin
     private LibraryOptions library = new LibraryOptions();
 
+    @Option(names = "--accept", paramLabel = "TEXT", description = "Accept a finding, as \"ID NAME: REASON\". Repeatable.")
+    private List<String> accepted = new ArrayList<>();
+
     @Option(names = "--null", paramLabel = "NAME", description = "The constant that a result of null or nil stands for.")
     private @Nullable String nullIs;
 
@@ -100,11 +104,12 @@ final class LinearizeCommand implements Callable<Integer> {
             throw new UnusableInputException("--timeline", timeline.toString(), "a name that ends with " + Timeline.EXTENSION, "rename it");
         }
         Duration limit = timeLimit == null ? Duration.ZERO : Durations.parse("--time-limit", timeLimit);
+        TraceRule rule = new TraceRule(accepted, false, "--accept");
         ArrayNode results = JsonNodeFactory.instance.arrayNode();
         List<Integer> statuses = new ArrayList<>();
         for (Path history : histories) {
             try {
-                statuses.add(check(history, limit, results));
+                statuses.add(check(history, limit, rule, results));
             } catch (IOException | UnusableInputException | TraceFormatException | SpecException e) {
                 if (histories.size() == 1) {
                     throw e;
@@ -121,13 +126,13 @@ final class LinearizeCommand implements Callable<Integer> {
                 .findFirst().orElse(ExitCode.AS_EXPECTED.status());
     }
 
-    private int check(Path history, Duration limit, ArrayNode results) throws IOException {
+    private int check(Path history, Duration limit, TraceRule rule, ArrayNode results) throws IOException {
         if (Files.isDirectory(history)) {
             throw new UnusableInputException(Words.path(history), "a directory", "a history", "name its file");
         }
         HistoryCheck.Request request = new HistoryCheck.Request(module, ReplayCommand.folders(null, List.of(history)), cfg,
                 library.library(), library.java(), nullIs, hidden, candidates);
-        HistoryCheck.Result result = HistoryCheck.of(history, request, self, limit);
+        HistoryCheck.Result result = HistoryCheck.of(history, request, self, limit, rule);
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             results.add(json(history, result));

@@ -196,10 +196,20 @@ public record Formulas(ResolvedSpec spec, LoadRequest request) {
         return under(Keyword.PROPERTY).values().stream().anyMatch(Conjuncts::hasLiveness);
     }
 
-    /** Returns whether a finite run may violate the property of a name; true if the module does not define it. */
-    public boolean hasSafety(String property) {
-        Symbol symbol = spec.names().get(property);
-        return symbol == null || symbol.arity() > 0 || !(isTrue(Exprs.name(symbol)) || PureLiveness.is(Exprs.name(symbol)));
+    /** Returns the findings about the configuration's properties for a tool that checks none. Pure liveness is for the model alone. */
+    public List<Finding> skippedProperties() {
+        List<Finding> found = new ArrayList<>();
+        for (String name : request.configuration().names(Keyword.PROPERTY)) {
+            Symbol symbol = spec.names().get(name);
+            if (symbol == null || symbol.arity() > 0) {
+                found.add(undefined(Keyword.PROPERTY, name));
+            } else if (!isTrue(Exprs.name(symbol)) && !PureLiveness.is(Exprs.name(symbol))) {
+                found.add(Finding.of(FindingKind.UNCHECKED_SAFETY, request.placeOf(Keyword.PROPERTY, name),
+                        "a finite run may violate the property " + name + ", but " + request.tool() + " checks only invariants",
+                        "List state predicates under INVARIANT, and leave the rest to a model check").about(List.of(name)));
+            }
+        }
+        return found;
     }
 
     /** Returns the finding about parts of a property that a tool with finite runs cannot check. */

@@ -18,8 +18,6 @@ import dev.synod.spec.checks.RefusedException;
 import dev.synod.spec.config.Configuration;
 import dev.synod.spec.config.TlaValue;
 import dev.synod.spec.finding.Finding;
-import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Severity;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -79,19 +77,13 @@ public final class ModelLoader {
         ModelChecks checks = check(source, request);
         checks.findings().forEach(warnings);
         Model model = Model.of(of(source, checks.configuration()).engine(request, warnings), checks.configuration());
-        List<Finding> unchecked = model.liveness().stream().map(Model.Temporal::name).distinct()
-                .map(name -> unchecked(checks, model, name)).toList();
-        RefusedException.unlessErrors(unchecked).forEach(warnings);
+        model.liveness().stream().map(Model.Temporal::name).distinct().map(name -> unchecked(checks, model, name)).forEach(warnings);
         return model;
     }
 
-    /** Returns the finding about a property's unchecked parts. Nothing accepts a finding here, so unchecked safety is an error. */
     private static Finding unchecked(ModelChecks checks, Model model, String name) {
-        Finding found = checks.formulas().unchecked(name,
-                model.checks().stream().noneMatch(check -> check.name().equals(name)),
+        return checks.formulas().unchecked(name, model.checks().stream().noneMatch(check -> check.name().equals(name)),
                 model.liveness().stream().filter(part -> part.name().equals(name)).map(part -> part.formula().withArguments()).toList());
-        return found.kind() != FindingKind.UNCHECKED_SAFETY ? found
-                : new Finding(found.kind(), Severity.ERROR, found.place(), found.message(), found.remedy(), found.names());
     }
 
     /** Loads a module with a TLC configuration, and with the modules and Java operators of some folders and jars. */

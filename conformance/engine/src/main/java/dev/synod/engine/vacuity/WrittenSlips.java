@@ -1,9 +1,12 @@
 package dev.synod.engine.vacuity;
 
+import dev.synod.engine.checks.Formulas;
 import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.model.Behaviour;
 import dev.synod.engine.model.Model;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.analysis.Exercise;
+import dev.synod.spec.config.Configuration.Keyword;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
@@ -45,6 +48,26 @@ public final class WrittenSlips {
      */
     public List<Finding> inProperty(String name, Expr formula, Predicate<String> mayOccur) {
         return in(spec, name, formula, mayOccur);
+    }
+
+    /**
+     * Returns the findings about the invariants and properties that a tool checks, and about the actions.
+     *
+     * @param mayOccur as for {@link #inProperty}
+     * @param isGiven  as for {@link #inActions}
+     */
+    public List<Finding> inModel(Formulas formulas, Predicate<String> mayOccur, Predicate<String> isGiven) {
+        Stream<Finding> ofFormulas = Stream.of(Keyword.INVARIANT, Keyword.PROPERTY)
+                .flatMap(keyword -> formulas.under(keyword).entrySet().stream())
+                .flatMap(named -> inProperty(named.getKey(), named.getValue(), mayOccur).stream());
+        return Stream.concat(ofFormulas, inActions(isGiven).stream()).toList();
+    }
+
+    /** Returns whether the initial predicate or the actions mention a string, or an operator that may produce any. */
+    public static boolean mayBuild(Behaviour behaviour, String string) {
+        return Stream.concat(behaviour.initial().stream(), behaviour.next().stream()).anyMatch(root -> Logic.reaches(root.expr(),
+                part -> part.is(Builtin.STRING) || part instanceof Expr.Literal literal && literal.value().equals(string)
+                        || part instanceof Expr.Call call && call.symbol().name().equals("ToString")));
     }
 
     /**

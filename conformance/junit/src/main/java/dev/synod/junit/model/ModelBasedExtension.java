@@ -32,7 +32,7 @@ final class ModelBasedExtension implements InvocationInterceptor {
         }
         Reruns.refuse(method.getTargetClass(), method.getExecutable());
         ModelTest test = ModelTest.of(options.spec(), options.driver()).cfg(options.cfg()).library(options.library())
-                .skip(options.skip()).hidden(options.hidden()).nullIs(options.nullIs());
+                .skip(options.skip()).hidden(options.hidden()).nullIs(options.nullIs()).accept(options.accept());
         Object summary;
         try {
             summary = run(test.testInstance(context.getRequiredTestInstances().getAllInstances().toArray()).factory(options.factory()),

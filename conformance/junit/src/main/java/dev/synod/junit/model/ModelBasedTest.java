@@ -49,6 +49,9 @@ public @interface ModelBasedTest {
     /** The constant or definition that Java's null stands for. */
     String nullIs() default "";
 
+    /** Findings that are intended, each written {@code ID NAME: REASON}. */
+    String[] accept() default {};
+
     /** The number of random walks. */
     int walks() default 200;
 

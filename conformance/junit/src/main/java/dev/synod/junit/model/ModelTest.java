@@ -1,10 +1,7 @@
 package dev.synod.junit.model;
 
 import dev.synod.engine.State;
-import dev.synod.engine.checks.LoadRequest;
-import dev.synod.engine.checks.Tool;
 import dev.synod.engine.model.Model;
-import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.value.LimitException;
 import dev.synod.junit.support.FailureFrames;
@@ -102,6 +99,11 @@ public final class ModelTest {
     /** Returns this test with the constant or definition that null and an empty {@code Optional} stand for. */
     public ModelTest nullIs(String name) {
         return with("nullIs", name);
+    }
+
+    /** Returns this test with further findings accepted, each written {@code ID NAME: REASON} as the failure prints it. */
+    public ModelTest accept(String... acceptances) {
+        return with("accept", Stream.concat(option("accept").stream(), Stream.of(acceptances)).toArray(String[]::new));
     }
 
     /**
@@ -372,8 +374,8 @@ public final class ModelTest {
             Path module = SpecPaths.file(spec);
             Path cfg = SpecPaths.file(option("cfg").isEmpty() ? module.toString().replaceFirst("(\\.tla)?$", ".cfg")
                     : option("cfg").get(0));
-            Model loaded = ModelLoader.checked(ModuleSource.of(module, SpecPaths.library(module, option("library"))),
-                    LoadRequest.of(Tool.MODEL_TEST, Configuration.read(cfg)), warning -> System.out.println("warning: " + warning));
+            Model loaded = CheckedModel.load(ModuleSource.of(module, SpecPaths.library(module, option("library"))),
+                    Configuration.read(cfg), option("accept"));
             model = new DrivenModel(loaded, driver, source(), new Converters(driver, instances),
                     option("skip"), option("hidden"), String.join("", option("nullIs")));
         }

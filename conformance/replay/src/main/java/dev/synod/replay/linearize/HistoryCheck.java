@@ -13,6 +13,7 @@ import dev.synod.replay.history.Linearizability;
 import dev.synod.replay.history.Linearized;
 import dev.synod.replay.history.Parts;
 import dev.synod.replay.result.Timeline;
+import dev.synod.replay.result.TraceRule;
 import dev.synod.replay.source.Library;
 import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecConfiguration;
@@ -21,6 +22,7 @@ import dev.synod.replay.source.SpecFolders;
 import dev.synod.replay.source.SpecSource;
 import dev.synod.replay.specification.LoadRequests;
 import dev.synod.replay.specification.LoadedSpecification;
+import dev.synod.spec.checks.RefusedException;
 import dev.synod.spec.config.Configuration;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
@@ -84,9 +86,11 @@ public final class HistoryCheck {
     private final List<ActionCall> passingNull;
     private final History history;
     private final List<Finding> notes;
+    private final TraceRule rule;
     private volatile @Nullable HistorySearch latest;
 
-    private HistoryCheck(RecordedHistory recorded, Request request, @Nullable String caller) {
+    private HistoryCheck(RecordedHistory recorded, Request request, @Nullable String caller, TraceRule rule) {
+        this.rule = rule;
         this.recorded = recorded;
         this.request = request;
         TraceHeader given = recorded.header();
@@ -124,11 +128,17 @@ public final class HistoryCheck {
         history = History.of(recorded.calls().stream().map(RecordedHistory.Entry::interval).toList(), header.options().skew());
         notes = new CopyOnWriteArrayList<>(recorded.notes());
         notes.addAll(specification.notes());
+        try {
+            notes.addAll(RefusedException.unlessErrors(specification.formulas().skippedProperties()));
+        } catch (RefusedException e) {
+            throw e.unusable();
+        }
+        notes.addAll(specification.slips().inModel(specification.formulas(), specification::mayHaveString, specification::isInHeader));
     }
 
     /** Checks a file. Input that cannot be used causes an exception whose message says why. */
     public static Result of(Path file, Request request) throws IOException {
-        return of(file, request, null, Duration.ZERO);
+        return of(file, request, null, Duration.ZERO, new TraceRule(List.of(), false, "--accept"));
     }
 
     /**
@@ -136,13 +146,14 @@ public final class HistoryCheck {
      *
      * @param self  the parameter that is the calling process; null for none, or for the one that a trace's header names
      * @param limit the time after which the search ends without a verdict; zero for none
+     * @param rule  decides which findings leave a linearizable history unknown
      */
-    public static Result of(Path file, Request request, @Nullable String self, Duration limit) throws IOException {
+    public static Result of(Path file, Request request, @Nullable String self, Duration limit, TraceRule rule) throws IOException {
         RecordedHistory recorded = RecordedHistory.read(file);
         if (!recorded.complete()) {
             throw new UnusableInputException(recorded.name(), "a file that was cut short", "a complete history", "record it again");
         }
-        HistoryCheck check = new HistoryCheck(recorded, request, self);
+        HistoryCheck check = new HistoryCheck(recorded, request, self, rule);
         Supplier<Result> late = () -> check.unknown("no verdict within the time limit" + check.obstacle() + ". Raise --time-limit");
         try {
             return TimedTask.within(Optional.of(limit).filter(time -> !time.isZero()), check::decide).orElseGet(late);
@@ -192,19 +203,7 @@ public final class HistoryCheck {
         HistorySearch.Outcome outcome = search.outcome();
         Parts.Part<State> failure = outcome.failure();
         if (failure == null) {
-            // A configuration may list pure liveness for its model alone.
-            List<String> unchecked = specification.configuration().properties().properties().stream()
-                    .filter(specification.formulas()::hasSafety).toList();
-            if (!unchecked.isEmpty()) {
-                return unknown("a linearization was found, but PROPERTY " + String.join(", ", unchecked) + " was not checked on it. "
-                        + "List state predicates under INVARIANT, and give --cfg a file without the other properties");
-            }
-            long pending = IntStream.range(0, history.size()).filter(history::isPending).count();
-            if (pending > 0) {
-                notes.add(0, Finding.of(FindingKind.PENDING_CALLS, "calls without a response, which may have had any result: " + pending));
-            }
-            return result(Verdict.LINEARIZABLE, "linearizable, " + Words.of(calls.size(), "call"), List.of(),
-                    outcome.order().stream().map(this::line).toList(), null);
+            return linearizable(outcome.order());
         } else if (failure.verdict() instanceof Linearizability.Unknown) {
             return result(Verdict.UNKNOWN, "unknown: no linearization was found, and too many remain possible at line "
                     + line(failure.lastCall()) + obstacle() + ". Raise --candidates", List.of(), List.of(), null);
@@ -212,6 +211,18 @@ public final class HistoryCheck {
             return result(Verdict.UNKNOWN, "unknown: no linearization was found, but " + search.missed(), List.of(), List.of(), null);
         }
         return refuted(failure, outcome.used(), invariants);
+    }
+
+    private Result linearizable(List<Integer> order) {
+        long pending = IntStream.range(0, history.size()).filter(history::isPending).count();
+        if (pending > 0) {
+            notes.add(0, Finding.of(FindingKind.PENDING_CALLS, "calls without a response, which may have had any result: " + pending));
+        }
+        TraceRule.Judged judged = rule.judge(notes, specification.moduleName());
+        notes.clear();
+        notes.addAll(judged.findings());
+        return judged.blocking().isEmpty() ? result(Verdict.LINEARIZABLE, "linearizable, " + Words.of(calls.size(), "call"), List.of(),
+                order.stream().map(this::line).toList(), null) : unknown("a linearization was found, but " + judged.reason());
     }
 
     private static List<ActionCall> withoutIncomplete(List<ActionCall> all) {

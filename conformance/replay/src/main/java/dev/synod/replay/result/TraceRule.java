@@ -14,13 +14,14 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Gives a trace that its specification allows the verdict that its findings and the user's acceptances leave. */
+/** Gives a trace, history or test that its specification allows the verdict that its findings and the user's acceptances leave. */
 @NullMarked
 public final class TraceRule {
     /** The rule without acceptances. */
@@ -98,17 +99,44 @@ public final class TraceRule {
                 .collect(Collectors.joining());
     }
 
+    /**
+     * What the rule makes of some findings.
+     *
+     * @param findings those to report: each that blocks is an error with its acceptance, and each that is accepted is a note
+     * @param blocking the ids of those that keep the check from passing
+     */
+    public record Judged(List<Finding> findings, List<String> blocking) {
+        /** Returns why the check does not pass, as the end of a sentence. */
+        public String reason() {
+            return "these findings are not accepted: " + String.join(", ", blocking);
+        }
+    }
+
     /** Applies each finding's effect. */
     public ReplayResult judge(ReplayResult result) {
         if (!applies || result.exitCode() != 0) {
             return result;
         }
+        List<Finding> gaps = result.gaps();
+        Judged judged = judge(Stream.concat(gaps.stream(), result.findings().stream()).toList(), result::namesOf);
+        ReplayResult reported = result.withFindings(judged.findings().stream()
+                .filter(found -> !gaps.contains(found) || result.findings().contains(found)).toList());
+        String reason = "the specification allows the events that were checked, but " + judged.reason();
+        return judged.blocking().isEmpty() ? reported : reported.with(new Verdict.Unknown(reason, List.of()), result.events());
+    }
+
+    /** Applies the effects of the findings of a check without a {@link ReplayResult}. One without names goes by the module's name. */
+    public Judged judge(List<Finding> findings, String module) {
+        return judge(findings, found -> found.names().isEmpty() ? List.of(module) : found.names());
+    }
+
+    private Judged judge(List<Finding> all, Function<Finding, List<String>> names) {
         List<Finding> findings = new ArrayList<>();
         List<String> blocking = new ArrayList<>();
-        for (Finding found : Stream.concat(result.gaps().stream(), result.findings().stream()).toList()) {
+        for (Finding found : all) {
             Effect effect = found.severity() == Severity.NOTE ? Effect.NONE : found.kind().effect(Checked.TRACES, isEvident(found));
             List<Subject> open = new ArrayList<>();
-            for (String name : result.namesOf(found)) {
+            for (String name : names.apply(found)) {
                 Subject subject = new Subject(found.kind(), name);
                 String reason = reasons.get(subject);
                 if (reason != null && effect.isAcceptable()) {
@@ -121,14 +149,11 @@ public final class TraceRule {
             if (ruling == Ruling.BLOCKS) {
                 findings.add(withAcceptances(found, open));
                 blocking.add(found.kind().id());
-            } else if (ruling == Ruling.REPORTED && result.findings().contains(found)) {
+            } else if (ruling == Ruling.REPORTED) {
                 findings.add(found);
             }
         }
-        ReplayResult judged = result.withFindings(findings.stream().distinct().toList());
-        String reason = "the specification allows the events that were checked, but these findings are not accepted: "
-                + String.join(", ", blocking.stream().distinct().toList());
-        return blocking.isEmpty() ? judged : judged.with(new Verdict.Unknown(reason, List.of()), result.events());
+        return new Judged(findings.stream().distinct().toList(), blocking.stream().distinct().toList());
     }
 
     /** Returns whether a finding meets the condition of its rule. A configuration may list liveness properties for its model alone. */

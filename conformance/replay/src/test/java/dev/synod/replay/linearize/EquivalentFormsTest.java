@@ -7,6 +7,7 @@ import dev.synod.replay.history.Linearizer;
 import dev.synod.replay.linearize.Clients.Call;
 import dev.synod.replay.linearize.HistoryCheck.Verdict;
 import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.result.TraceRule;
 import dev.synod.replay.source.SpecFolders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +85,8 @@ class EquivalentFormsTest {
 
     private static HistoryCheck.Result check(Service service, Path history, Path module, int candidates) throws IOException {
         return HistoryCheck.of(history, new HistoryCheck.Request(module, new SpecFolders(List.of()), null, List.of(), Set.of(), null,
-                List.of(), candidates), service.locks() ? "p" : null, Duration.ZERO);
+                List.of(), candidates), service.locks() ? "p" : null, Duration.ZERO,
+                TraceRule.DEFAULT);
     }
 
     /** Gives some call the result of another. */

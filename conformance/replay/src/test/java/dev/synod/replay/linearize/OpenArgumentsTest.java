@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.replay.linearize.HistoryCheck.Verdict;
+import dev.synod.replay.result.TraceRule;
 import dev.synod.replay.source.SpecFolders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +37,8 @@ class OpenArgumentsTest {
                 ====
                 """.formatted(action));
         return HistoryCheck.of(Files.writeString(folder.resolve("h.edn"), history), new HistoryCheck.Request(module,
-                new SpecFolders(List.of()), null, List.of(), Set.of(), null, List.of(), 1_000), self, Duration.ZERO);
+                new SpecFolders(List.of()), null, List.of(), Set.of(), null, List.of(), 1_000), self, Duration.ZERO,
+                TraceRule.DEFAULT);
     }
 
     private HistoryCheck.Result afterTimeout(String action, int read) throws IOException {

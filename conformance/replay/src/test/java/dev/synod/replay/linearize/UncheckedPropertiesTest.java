@@ -3,21 +3,20 @@ package dev.synod.replay.linearize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.engine.checks.LoadRequest;
-import dev.synod.engine.checks.Tool;
-import dev.synod.engine.model.ModelLoader;
-import dev.synod.engine.model.ModuleSource;
 import dev.synod.replay.linearize.HistoryCheck.Verdict;
+import dev.synod.replay.result.TraceRule;
 import dev.synod.replay.source.SpecFolders;
-import dev.synod.spec.config.Configuration;
+import dev.synod.spec.text.UnusableInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A property that is not checked leaves a pass only if no finite run violates it. In the history, x goes from 0 to 5 to 1. */
@@ -42,7 +41,7 @@ class UncheckedPropertiesTest {
                 """.formatted(formula));
     }
 
-    private Verdict verdict(String formula, String configuration) throws IOException {
+    private Verdict verdict(String formula, String configuration, String... acceptances) throws IOException {
         Path history = Files.writeString(folder.resolve("history.json"), """
                 {"process":0,"type":"invoke","f":"write","value":5}
                 {"process":0,"type":"ok","f":"write","value":5}
@@ -50,7 +49,8 @@ class UncheckedPropertiesTest {
                 {"process":0,"type":"ok","f":"write","value":1}
                 """);
         return HistoryCheck.of(history, new HistoryCheck.Request(module(formula, configuration), new SpecFolders(List.of()), null,
-                List.of(), Set.of(), null, List.of(), 100)).verdict();
+                List.of(), Set.of(), null, List.of(), 100), null, Duration.ZERO, new TraceRule(List.of(acceptances), false, "--accept"))
+                .verdict();
     }
 
     @ParameterizedTest
@@ -59,14 +59,16 @@ class UncheckedPropertiesTest {
         "[](x = 5 => [](x = 5))", "\\E v \\in 3..4 : [](x < v)", "<>(x = 5) <=> FALSE", "IF <>(x = 5) THEN FALSE ELSE TRUE",
         "x = 5 ~> FALSE", "[](x < 3 /\\ <>(x = 0))", "[][](x < 3)", "[](\\A v \\in 3..5 : [](x # v))", "TRUE => [](x < 3)",
         "IF 1 = 1 THEN [](x < 3) ELSE TRUE", "[](x < 3) \\/ [](x > 7)", "~(<>(x = 5) /\\ <>(x = 1))", "~([](x < 9) => <>(x = 5))",
-        "LET Q == [](x < 3) IN Q", "x = 5 ~> Never"})
+        "LET Q == [](x < 3) IN Q", "x = 5 ~> Never", "x = 5 ~> 1 = 2", "x = 5 ~> []FALSE", "[](x = 5 => ~[]TRUE)",
+        "[](\\E v \\in {0} \\cap {x} : <>(x = v))"})
     void aHistoryThatViolatesThePropertyIsNoPass(String formula) throws IOException {
         assertThat(verdict(formula, "PROPERTY Ends P")).isEqualTo(Verdict.UNKNOWN);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"TRUE", "Ends", "[]<>(x = 0) /\\ <>[](x < 3)", "\\A v \\in Nat : x = v ~> x = 0", "[](x = 5 => Ends)",
-        "WF_x(Next) => SF_x(Write(1))", "x = 5 ~> [](x = 0)", "[](x < 3) \\/ Ends", "[]<>(x = 1) => []<>(x = 2)"})
+        "WF_x(Next) => SF_x(Write(1))", "x = 5 ~> [](x = 0)", "[](x < 3) \\/ Ends", "[]<>(x = 1) => []<>(x = 2)",
+        "~[](x = 0)", "[](IF x = 5 THEN Ends ELSE TRUE)"})
     void livenessIsLeftToTheModel(String formula) throws IOException {
         assertThat(verdict(formula, "PROPERTY P")).isEqualTo(Verdict.LINEARIZABLE);
     }
@@ -75,13 +77,19 @@ class UncheckedPropertiesTest {
     void anOverrideAndAMisspeltNameCount() throws IOException {
         assertThat(verdict("[](x < 3)", "CONSTANT Ends <- P PROPERTY Ends")).isEqualTo(Verdict.UNKNOWN);
         assertThat(verdict("[](x < 3)", "CONSTANT P <- Ends PROPERTY P")).isEqualTo(Verdict.LINEARIZABLE);
-        assertThat(verdict("TRUE", "PROPERTY Endz")).isEqualTo(Verdict.UNKNOWN);
+        assertThatThrownBy(() -> verdict("TRUE", "PROPERTY Endz")).isInstanceOf(UnusableInputException.class)
+                .hasMessageContainingAll("[undefined-name]", "Ends");
     }
 
-    @Test
-    void aModelBasedTestRefusesSafetyThatItWouldNotCheck() throws IOException {
-        ModuleSource source = ModuleSource.of(module("[](x = 5 => [](x = 5))", "PROPERTY P"), List.of());
-        LoadRequest request = LoadRequest.of(Tool.MODEL_TEST, Configuration.read(folder.resolve("Cell.cfg")));
-        assertThatThrownBy(() -> ModelLoader.checked(source, request, warning -> { })).hasMessageContaining("[unchecked-safety]");
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            [](x < 3)                     | PROPERTY P  | unchecked-safety P
+            1 < 3                         | INVARIANT P | constant-property P
+            \\A v \\in 1..2 : x + v = x + v | INVARIANT P | vacuous-condition P
+            """)
+    void aFindingLeavesTheHistoryUnknownUntilItIsAccepted(String formula, String configuration, String finding) throws IOException {
+        assertThat(verdict(formula, configuration)).isEqualTo(Verdict.UNKNOWN);
+        assertThat(verdict(formula, configuration, finding + "2: another name")).isEqualTo(Verdict.UNKNOWN);
+        assertThat(verdict(formula, configuration, finding + ": intended")).isEqualTo(Verdict.LINEARIZABLE);
     }
 }
