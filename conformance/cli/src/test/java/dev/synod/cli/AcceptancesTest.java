@@ -41,6 +41,7 @@ class AcceptancesTest {
             Free == ~held
             Stays == [](held => []held)
             Taken == <>held
+            Unrelated == [][held' = held]_a
             Partly == [](a = 0) /\\ ~<>held
             Both == Free /\\ [](a = 0)
             Framed == Free /\\ [][a' = a]_a
@@ -414,6 +415,7 @@ class AcceptancesTest {
         isUnknownUntilAccepted("unchecked-safety", events, "--property", "Partly");
         assertThat(replay(events, List.of("--cfg", write("Taken.cfg", "PROPERTY Taken").toString())).ending(0)).contains("not-honoured");
         isUnknownUntilAccepted("initial-property", events, "--property", "Free");
+        isUnknownUntilAccepted("vacuous-condition", events, "--property", "Unrelated");
         assertThat(replay(events, List.of("--accept", "not-honoured Stays: REASON")).status()).isEqualTo(2);
         assertThat(replay(events, List.of("--accept", "dead-action Take: spare")).status()).isEqualTo(2);
     }

@@ -138,7 +138,7 @@ final class SpecEngine {
         found.addAll(ineffective(Keyword.PROPERTY, choice.properties(), configured.properties()));
         WrittenSlips slips = specification.slips();
         properties.forEach(judged -> found.addAll(
-                slips.inProperty(judged.name(), property(choice, judged.name(), "property").body(), specification::mayHaveString)));
+                slips.inProperty(judged.name(), property(choice, judged.name(), "property").body(), specification::isInConstants)));
         found.addAll(slips.inActions(specification::isInHeader));
         return found;
     }

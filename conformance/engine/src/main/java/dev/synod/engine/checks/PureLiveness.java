@@ -36,9 +36,12 @@ public final class PureLiveness {
         };
     }
 
-    /** No step makes a constant formula true: {@code P ~> 1 = 2} says {@code []~P}. Any other formula is taken to be satisfiable. */
+    /** No step makes a constant conjunct true: {@code P ~> 1 = 2} says {@code []~P}. Any other goal is taken to be satisfiable. */
     private static boolean canBeAwaited(Expr goal) {
         Expr plain = Conjuncts.unfolded(goal);
+        if (plain.is(Builtin.AND)) {
+            return plain.parts().stream().allMatch(PureLiveness::canBeAwaited);
+        }
         return plain.level() == Level.TEMPORAL ? plain.parts().stream().anyMatch(PureLiveness::canBeAwaited)
                 : plain.level() != Level.CONSTANT;
     }

@@ -14,6 +14,7 @@ import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,7 @@ final class PropertyPoints {
     private final Set<Position> harmless = new HashSet<>();
     private final Set<String> probed = new HashSet<>();
     private final List<Expr> constantSubscripts = new ArrayList<>();
+    private final List<Expr> unrelatedSubscripts = new ArrayList<>();
     private final List<Point> exemptions = new ArrayList<>();
     private String property = "";
 
@@ -70,6 +72,11 @@ final class PropertyPoints {
     /** Returns the subscripts that make their {@code [A]_v} true of every step. */
     List<Expr> constantSubscripts() {
         return constantSubscripts;
+    }
+
+    /** Returns the subscripts of which a conjunct of the action mentions no variable, although it primes others. */
+    List<Expr> unrelatedSubscripts() {
+        return unrelatedSubscripts;
     }
 
     /** Returns whether a slip can only make its property fail, as in a type invariant, or is a word of an abstract specification. */
@@ -266,6 +273,12 @@ final class PropertyPoints {
         lacking.removeAll(Exprs.declared(subscript));
         if (lacking.isEmpty()) {
             return;
+        }
+        // Such a conjunct cannot depend on whether the subscript changes, so every step that changes only its variables is exempt.
+        List<Symbol.Declared> listed = Exprs.declared(subscript).stream().filter(Symbol.Declared::isVariable).toList();
+        if (Exprs.conjuncts(Logic.unfolded(action)).stream().anyMatch(conjunct -> !Logic.primedVariables(conjunct).isEmpty()
+                && Collections.disjoint(Exprs.declared(conjunct), listed))) {
+            unrelatedSubscripts.add(subscript);
         }
         Expr others = Logic.op(Builtin.TUPLE, lacking.stream().map(Exprs::name).toArray(Expr[]::new));
         Expr exempt = Logic.op(Builtin.AND, Logic.op(Builtin.UNCHANGED, subscript), Logic.not(Logic.op(Builtin.UNCHANGED, others)),

@@ -39,8 +39,9 @@ record PropertySlips(List<Expr> next, Source source, Vocabulary vocabulary) {
             // A string that the walk has not reached is not excused, and so is reported.
         }
         return Stream.of(ofStrings(name, slips.stream().filter(slip -> !points.isHarmless(slip))), ofComparisons(name, formula),
-                points.constantSubscripts().stream().map(subscript -> ofSubscript(name, subscript))).flatMap(gaps -> gaps).distinct()
-                .toList();
+                points.constantSubscripts().stream().map(subscript -> ofSubscript(name, subscript)),
+                points.unrelatedSubscripts().stream().map(subscript -> ofUnrelatedSubscript(name, subscript)))
+                .flatMap(gaps -> gaps).distinct().toList();
     }
 
     /** Returns the findings about a model's formula that none of its points would report. */
@@ -60,6 +61,11 @@ record PropertySlips(List<Expr> next, Source source, Vocabulary vocabulary) {
     private Exercise.Gap ofSubscript(String name, Expr subscript) {
         return gap(FindingKind.VACUOUS_CONDITION, subscript, name,
                 "in " + name + ", the subscript " + source.quote(subscript) + " has no variable, so the property allows every step");
+    }
+
+    private Exercise.Gap ofUnrelatedSubscript(String name, Expr subscript) {
+        return gap(FindingKind.VACUOUS_CONDITION, subscript, name, "in " + name + ", the subscript " + source.quote(subscript)
+                + " lacks a variable that the action primes, so the property allows every step that changes only that variable");
     }
 
     /**

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -38,6 +39,11 @@ final class Vocabulary {
     private final Map<String, Set<Position>> places = new HashMap<>();
     /** The operands of equations, and the listed elements in tests of membership. */
     private final Set<Position> compared = new HashSet<>();
+    /** The arguments that a definition only compares, as in {@code Is("idle")}. */
+    private final Set<Position> comparedArguments = new HashSet<>();
+    /** The strings that the behaviour concatenates with something. */
+    private final Set<String> fragments = new HashSet<>();
+    private boolean usesToString;
     /** The strings that any action gives to a variable, also one that this behaviour does not use. */
     private final Set<String> assigned = new HashSet<>();
 
@@ -59,6 +65,7 @@ final class Vocabulary {
         Set<Definition> entered = new HashSet<>();
         behaviour.forEach(formula -> Exprs.reach(formula, entered, part -> {
             strings.addAll(words(part));
+            noteComposition(part);
             notePlace(part);
         }));
         for (Symbol symbol : spec.names().values()) {
@@ -74,6 +81,20 @@ final class Vocabulary {
         }
     }
 
+    private void noteComposition(Expr part) {
+        usesToString |= Logic.calls(part, "TLC", "ToString");
+        if (Logic.calls(part, "Sequences", "\\o") || Logic.calls(part, "Sequences", "\\circ")) {
+            part.parts().stream().map(Logic::unfolded).filter(Expr.Literal.class::isInstance)
+                    .forEach(operand -> fragments.addAll(words(operand)));
+        }
+    }
+
+    /** Returns whether the behaviour may put a string together. With ToString, a prefix or suffix may also arrive as an argument. */
+    boolean mayBeComposed(String text) {
+        return (usesToString ? strings : fragments).stream()
+                .anyMatch(fragment -> !fragment.isEmpty() && (text.startsWith(fragment) || text.endsWith(fragment)));
+    }
+
     private void noteAssignment(Expr part) {
         if (part.is(Builtin.EQUAL) && part.parts().getFirst().is(Builtin.PRIME)) {
             assigned.addAll(words(part.parts().getLast()));
@@ -86,7 +107,21 @@ final class Vocabulary {
             part.parts().forEach(operand -> compared.add(operand.position()));
         } else if ((part.is(Builtin.IN) || part.is(Builtin.NOT_IN)) && part.parts().get(1).is(Builtin.SET)) {
             part.parts().get(1).parts().forEach(element -> compared.add(element.position()));
+        } else if (part instanceof Expr.Call call && call.symbol() instanceof Definition callee && !callee.source().builtIn()) {
+            for (int index = 0; index < call.arguments().size(); index++) {
+                Expr argument = call.arguments().get(index);
+                if (argument instanceof Expr.Literal && onlyCompares(callee.body(), callee.parameters().get(index))) {
+                    comparedArguments.add(argument.position());
+                }
+            }
         }
+    }
+
+    private static boolean onlyCompares(Expr body, Symbol parameter) {
+        Predicate<Expr> isParameter = part -> part instanceof Expr.Call call && call.symbol().equals(parameter);
+        boolean compares = body.is(Builtin.EQUAL) || body.is(Builtin.UNEQUAL);
+        return !isParameter.test(body)
+                && body.parts().stream().allMatch(part -> (compares && isParameter.test(part)) || onlyCompares(part, parameter));
     }
 
     private static List<String> words(Expr part) {
@@ -145,8 +180,8 @@ final class Vocabulary {
     /** Outside the initial predicate and the actions, an equation assigns nothing, so copies of a comparison build no value. */
     boolean isBuiltNowhereElse(String text) {
         Set<Position> written = places.getOrDefault(text, Set.of());
-        return !ofConstants.contains(text)
-                && (written.size() == 1 || !strings.contains(text) && !assigned.contains(text) && compared.containsAll(written));
+        return !ofConstants.contains(text) && (written.size() == 1 || !strings.contains(text) && !assigned.contains(text)
+                && written.stream().allMatch(place -> compared.contains(place) || comparedArguments.contains(place)));
     }
 
     /** Returns an unknown string that a value is, or has as a component. */

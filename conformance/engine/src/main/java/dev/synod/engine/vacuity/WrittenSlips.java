@@ -2,7 +2,6 @@ package dev.synod.engine.vacuity;
 
 import dev.synod.engine.checks.Formulas;
 import dev.synod.engine.compile.Context.Item;
-import dev.synod.engine.model.Behaviour;
 import dev.synod.engine.model.Model;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.analysis.Exercise;
@@ -63,13 +62,6 @@ public final class WrittenSlips {
         return Stream.concat(ofFormulas, inActions(isGiven).stream()).toList();
     }
 
-    /** Returns whether the initial predicate or the actions mention a string, or an operator that may produce any. */
-    public static boolean mayBuild(Behaviour behaviour, String string) {
-        return Stream.concat(behaviour.initial().stream(), behaviour.next().stream()).anyMatch(root -> Logic.reaches(root.expr(),
-                part -> part.is(Builtin.STRING) || part instanceof Expr.Literal literal && literal.value().equals(string)
-                        || part instanceof Expr.Call call && call.symbol().name().equals("ToString")));
-    }
-
     /**
      * Returns the findings about a trace's check, which a module defines that extends the specification.
      *
@@ -90,8 +82,8 @@ public final class WrittenSlips {
     }
 
     private List<Finding> in(ResolvedSpec module, String name, Expr formula, Predicate<String> mayOccur) {
-        return new PropertySlips(next, new Source(module, List.of(formula)), vocabulary).withoutSearch(name, formula, mayOccur).stream()
-                .map(Exercise.Gap::finding).toList();
+        return new PropertySlips(next, new Source(module, List.of(formula)), vocabulary)
+                .withoutSearch(name, formula, mayOccur.or(vocabulary::mayBeComposed)).stream().map(Exercise.Gap::finding).toList();
     }
 
     /**

@@ -50,7 +50,6 @@ final class CheckedModel {
     private static List<Finding> slips(Model model, LoadRequest request) {
         Set<String> ofConstants = new HashSet<>();
         Assignments.values(request.configuration()).values().forEach(value -> PlainValues.words(value, ofConstants::add));
-        return new WrittenSlips(model).inModel(new Formulas(model.engine().spec(), request),
-                string -> ofConstants.contains(string) || WrittenSlips.mayBuild(model.behaviour(), string), ofConstants::contains);
+        return new WrittenSlips(model).inModel(new Formulas(model.engine().spec(), request), ofConstants::contains, ofConstants::contains);
     }
 }

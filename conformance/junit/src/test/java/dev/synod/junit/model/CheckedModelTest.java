@@ -46,7 +46,7 @@ class CheckedModelTest {
     @ParameterizedTest
     @CsvSource({"PROPERTY Closed, initial-property Closed", "PROPERTY StaysOpen, unchecked-safety StaysOpen",
         "INVARIANT Misspelt, absent-value opend", "INVARIANT Constant, constant-property Constant",
-        "PROPERTY Frozen, vacuous-condition Frozen"})
+        "PROPERTY Frozen, vacuous-condition Frozen", "INVARIANT Twice, absent-value opned"})
     void aSlipFailsUntilItIsAccepted(String statement, String finding) throws IOException {
         ModelTest test = checking(statement);
         assertThatThrownBy(test::everyTransition).isInstanceOf(AssertionFailedError.class)

@@ -133,7 +133,7 @@ public final class HistoryCheck {
         } catch (RefusedException e) {
             throw e.unusable();
         }
-        notes.addAll(specification.slips().inModel(specification.formulas(), specification::mayHaveString, specification::isInHeader));
+        notes.addAll(specification.slips().inModel(specification.formulas(), specification::isInConstants, specification::isInHeader));
     }
 
     /** Checks a file. Input that cannot be used causes an exception whose message says why. */

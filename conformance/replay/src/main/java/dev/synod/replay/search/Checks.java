@@ -184,7 +184,7 @@ public final class Checks {
     public List<Finding> slips() {
         return used.entrySet().stream().flatMap(use -> specification.slips().inCheck(use.getValue().engine().spec(),
                         use.getKey().expression(), use.getValue().definition().body(), ofSteps.contains(use.getKey().expression()),
-                        specification::mayHaveString).stream())
+                        specification::isInConstants).stream())
                 .distinct().sorted(Comparator.comparing(Finding::message)).toList();
     }
 

@@ -28,6 +28,7 @@ import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecSource;
 import dev.synod.replay.values.StateSet;
 import dev.synod.replay.values.TraceValues;
+import dev.synod.spec.Builtin;
 import dev.synod.spec.checks.PlusCalTranslation;
 import dev.synod.spec.checks.RefusedException;
 import dev.synod.spec.finding.Finding;
@@ -169,8 +170,17 @@ public final class LoadedSpecification {
 
     /** Returns whether the constants or the definitions of the module contain a string, or operators that may produce any. */
     public boolean mayHaveString(String string) {
-        return producible.computeIfAbsent(string, wanted -> source.header().constants().toString().contains('"' + wanted + '"')
-                || WrittenSlips.mayBuild(behaviours.behaviour(), wanted));
+        return producible.computeIfAbsent(string, wanted -> {
+            boolean[] found = {isInConstants(wanted)};
+            reach(part -> found[0] |= part.is(Builtin.STRING) || part instanceof Expr.Literal literal && literal.value().equals(wanted)
+                    || part instanceof Expr.Call call && call.symbol().name().equals("ToString"));
+            return found[0];
+        });
+    }
+
+    /** Returns whether the value of a constant has a string. */
+    public boolean isInConstants(String string) {
+        return source.header().constants().toString().contains('"' + string + '"');
     }
 
     /** Visits every expression that the initial predicate or the next-state relation uses. */

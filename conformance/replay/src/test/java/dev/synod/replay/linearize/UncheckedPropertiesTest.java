@@ -60,7 +60,7 @@ class UncheckedPropertiesTest {
         "x = 5 ~> FALSE", "[](x < 3 /\\ <>(x = 0))", "[][](x < 3)", "[](\\A v \\in 3..5 : [](x # v))", "TRUE => [](x < 3)",
         "IF 1 = 1 THEN [](x < 3) ELSE TRUE", "[](x < 3) \\/ [](x > 7)", "~(<>(x = 5) /\\ <>(x = 1))", "~([](x < 9) => <>(x = 5))",
         "LET Q == [](x < 3) IN Q", "x = 5 ~> Never", "x = 5 ~> 1 = 2", "x = 5 ~> []FALSE", "[](x = 5 => ~[]TRUE)",
-        "[](\\E v \\in {0} \\cap {x} : <>(x = v))"})
+        "[](\\E v \\in {0} \\cap {x} : <>(x = v))", "x = 5 ~> (Never /\\ x = 0)"})
     void aHistoryThatViolatesThePropertyIsNoPass(String formula) throws IOException {
         assertThat(verdict(formula, "PROPERTY Ends P")).isEqualTo(Verdict.UNKNOWN);
     }
