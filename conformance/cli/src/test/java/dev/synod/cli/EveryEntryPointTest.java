@@ -280,7 +280,7 @@ class EveryEntryPointTest {
         assertThat(idsIn(command(line).run().call().text())).containsExactlyInAnyOrderElementsOf(ids);
         JsonNode findings = new ObjectMapper().readTree(CommandRun.of((line + " --json").split(" ")).out()).get("findings");
         assertThat(findings.findValuesAsText("id")).isEqualTo(ids);
-        assertThat(findings.findValuesAsText("severity")).containsExactly("note", "note", "warning");
+        assertThat(findings.findValuesAsText("severity")).containsExactly("note", "note", "error");
     }
 
     @Tag("sweep")
@@ -337,7 +337,7 @@ class EveryEntryPointTest {
         // The editor also marks the translator's error in the algorithm.
         boolean marked = fault.id().equals("untranslated-algorithm") && column.name().equals("lsp");
         boolean isGap = column.name().matches("check .*|@ModelCheck|lsp|audit") && isGap(fault, Checked.MODELS)
-                || column.name().matches("replay .*|@Conforms") && isGap(fault, Checked.TRACES);
+                || column.name().matches("replay .*|linearize .*|@Conforms|@ModelBasedTest") && isGap(fault, Checked.TRACES);
         // The editor's mark for an unknown verdict has an id of its own.
         List<String> ids = isGap && column.name().equals("lsp") ? List.of(expected, "limited-check") : List.of(expected);
         assertThat(idsIn(cell).filter(id -> !id.equals(implied) && !(marked && id.equals("syntax-error")))).as(cell)

@@ -20,31 +20,27 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.opentest4j.AssertionFailedError;
 
-/** Loads the model of a model-based test. Its findings have the same effects as in a trace. */
+/** The model of a model-based test, with the findings of loading it. They have the same effects as in a trace. */
 @NullMarked
-final class CheckedModel {
-    private CheckedModel() {
-    }
-
-    /**
-     * Loads a model, and prints its warnings.
-     *
-     * @throws AssertionFailedError if a finding that is not accepted shows that a pass would mean less than was asked for
-     */
-    static Model load(ModuleSource source, Configuration configuration, List<String> acceptances) {
+record CheckedModel(Model model, TraceRule.Judged judged) {
+    /** Loads a model, and prints its findings. */
+    static CheckedModel load(ModuleSource source, Configuration configuration, List<String> acceptances) {
         TraceRule rule = new TraceRule(acceptances, false, "the option accept");
         LoadRequest request = LoadRequest.of(Tool.MODEL_TEST, configuration);
         List<Finding> findings = new ArrayList<>();
         Model model = ModelLoader.checked(source, request, findings::add);
         findings.addAll(slips(model, request));
-        String module = model.engine().spec().name();
-        TraceRule.Judged judged = rule.judge(findings, module);
-        if (!judged.blocking().isEmpty()) {
-            throw new AssertionFailedError(module + ": unknown; " + judged.reason()
-                    + judged.findings().stream().map(found -> "\n" + found.row()).collect(Collectors.joining()));
-        }
+        TraceRule.Judged judged = rule.judge(findings, model.engine().spec().name());
         judged.findings().forEach(found -> System.out.println(found.labelled()));
-        return model;
+        return new CheckedModel(model, judged);
+    }
+
+    /** Fails a test that would pass, if a finding shows that the pass would mean less than was asked for. */
+    void requireNoGap() {
+        if (!judged.blocking().isEmpty()) {
+            throw new AssertionFailedError(model.engine().spec().name() + ": unknown; the object conforms, but " + judged.reason()
+                    + judged.findings().stream().filter(Finding::refuses).map(found -> "\n" + found.row()).collect(Collectors.joining()));
+        }
     }
 
     private static List<Finding> slips(Model model, LoadRequest request) {

@@ -1,7 +1,6 @@
 package dev.synod.junit.model;
 
 import dev.synod.engine.State;
-import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.value.LimitException;
 import dev.synod.junit.support.FailureFrames;
@@ -46,6 +45,7 @@ public final class ModelTest {
     private final Map<String, List<String>> options;
     private final List<Object> instances;
     private final @Nullable Supplier<? extends ModelDriver> supplier;
+    private @Nullable CheckedModel checked;
     private @Nullable DrivenModel model;
 
     /**
@@ -137,7 +137,7 @@ public final class ModelTest {
 
     /** Returns a test in which several threads call the driver at once. It checks that the object is linearizable. */
     public ThreadTest threads(int threads) {
-        return evaluating(() -> new ThreadTest(new ThreadTest.Subject(spec, model(), driver.getName(), printed()), threads));
+        return evaluating(() -> new ThreadTest(new ThreadTest.Subject(spec, checked(), model(), driver.getName(), printed()), threads));
     }
 
     /** Runs random walks of at most {@code steps} calls each. It also fails if some action is never called. */
@@ -248,6 +248,7 @@ public final class ModelTest {
             if (failure != null) {
                 throw report(failure, "a generated behaviour");
             }
+            checked().requireNoGap();
         }
 
         /** Returns the number of calls after the constructor's. */
@@ -324,6 +325,7 @@ public final class ModelTest {
         }
 
         Summary summary(String how) {
+            checked().requireNoGap();
             return new Summary(title() + ", " + how, runs, Collections.unmodifiableMap(calls), Collections.unmodifiableMap(refused),
                     UntestedGuards.of(calls.keySet(), refused.keySet(), action -> model().guards.isGuarded(action, visited)));
         }
@@ -369,14 +371,20 @@ public final class ModelTest {
         return DrivenModel.evaluating(spec, work);
     }
 
-    private DrivenModel model() {
-        if (model == null) {
+    private CheckedModel checked() {
+        if (checked == null) {
             Path module = SpecPaths.file(spec);
             Path cfg = SpecPaths.file(option("cfg").isEmpty() ? module.toString().replaceFirst("(\\.tla)?$", ".cfg")
                     : option("cfg").get(0));
-            Model loaded = CheckedModel.load(ModuleSource.of(module, SpecPaths.library(module, option("library"))),
+            checked = CheckedModel.load(ModuleSource.of(module, SpecPaths.library(module, option("library"))),
                     Configuration.read(cfg), option("accept"));
-            model = new DrivenModel(loaded, driver, source(), new Converters(driver, instances),
+        }
+        return checked;
+    }
+
+    private DrivenModel model() {
+        if (model == null) {
+            model = new DrivenModel(checked().model(), driver, source(), new Converters(driver, instances),
                     option("skip"), option("hidden"), String.join("", option("nullIs")));
         }
         return model;

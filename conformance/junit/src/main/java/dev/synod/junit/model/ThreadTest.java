@@ -51,7 +51,7 @@ public final class ThreadTest {
     private static final int SHRINK_EXECUTIONS_OF_LONG_CALLS = 20;
 
     /** What is tested: the module, the driver's class, and the expression for the {@link ModelTest}. */
-    record Subject(String spec, DrivenModel model, String driver, String printed) {}
+    record Subject(String spec, CheckedModel checked, DrivenModel model, String driver, String printed) {}
 
     /**
      * What a passing test has done.
@@ -285,7 +285,9 @@ public final class ThreadTest {
             // A timeline of an earlier failure remains in the report.
         }
         Scheduler scheduler = stress ? null : Scheduler.load(title(), "use the stress mode");
-        return DrivenModel.evaluating(subject.spec(), () -> work.apply(scheduler));
+        Summary summary = DrivenModel.evaluating(subject.spec(), () -> work.apply(scheduler));
+        subject.checked().requireNoGap();
+        return summary;
     }
 
     private Summary free(Function<ScenarioRunner, Summary> work) {

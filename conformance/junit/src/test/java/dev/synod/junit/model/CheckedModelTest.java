@@ -51,7 +51,8 @@ class CheckedModelTest {
         ModelTest test = checking(statement);
         assertThatThrownBy(test::everyTransition).isInstanceOf(AssertionFailedError.class)
                 .hasMessageContainingAll("Door: unknown", '"' + finding + ": REASON\"");
-        assertThatThrownBy(() -> test.threads(2)).hasMessageContaining("Door: unknown");
+        assertThatThrownBy(() -> test.threads(1).stress().scenarios(3, 1)).hasMessageContaining("Door: unknown");
+        assertThatThrownBy(test.behaviour(3, 1)::run).hasMessageContaining("Door: unknown");
         assertThat(test.accept(finding + ": intended").accept("absent-value other: unused").everyTransition().runs()).isPositive();
     }
 
