@@ -29,6 +29,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -84,10 +85,15 @@ class LinearizabilityTest {
         compare(20_261_122, 400);
     }
 
-    @Test
+    static IntStream thousands() {
+        return IntStream.range(0, 50);
+    }
+
+    @ParameterizedTest
+    @MethodSource("thousands")
     @Tag("deep")
-    void theReplayAgreesWithAnExhaustiveSearchOnManyMore() {
-        compare(Long.getLong("synod.histories.seed", 1), 50_000);
+    void theReplayAgreesWithAnExhaustiveSearchOnManyMore(int thousand) {
+        compare(Long.getLong("synod.histories.seed", 1) + 1_000L * thousand, 1_000);
     }
 
     private static void compare(long seed, int count) {
