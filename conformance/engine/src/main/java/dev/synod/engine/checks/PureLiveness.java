@@ -21,8 +21,6 @@ public final class PureLiveness {
             case Expr.Op op -> switch (op.operator()) {
                 case TRUE, WEAK_FAIRNESS, STRONG_FAIRNESS -> true;
                 case EVENTUALLY, LEADS_TO -> canBeAwaited(op.operands().getLast());
-                case NOT -> Conjuncts.unfolded(op.operand(0)) instanceof Expr.Op always && always.is(Builtin.ALWAYS)
-                        && canBeAwaited(always.operand(0));
                 case ALWAYS, AND -> op.operands().stream().allMatch(PureLiveness::is);
                 case OR -> op.operands().stream().anyMatch(PureLiveness::is);
                 case IMPLIES -> is(op.operand(1));

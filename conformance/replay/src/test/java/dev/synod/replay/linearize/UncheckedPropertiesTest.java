@@ -60,7 +60,7 @@ class UncheckedPropertiesTest {
         "x = 5 ~> FALSE", "[](x < 3 /\\ <>(x = 0))", "[][](x < 3)", "[](\\A v \\in 3..5 : [](x # v))", "TRUE => [](x < 3)",
         "IF 1 = 1 THEN [](x < 3) ELSE TRUE", "[](x < 3) \\/ [](x > 7)", "~(<>(x = 5) /\\ <>(x = 1))", "~([](x < 9) => <>(x = 5))",
         "LET Q == [](x < 3) IN Q", "x = 5 ~> Never", "x = 5 ~> 1 = 2", "x = 5 ~> []FALSE", "[](x = 5 => ~[]TRUE)",
-        "[](\\E v \\in {0} \\cap {x} : <>(x = v))", "x = 5 ~> (Never /\\ x = 0)"})
+        "[](\\E v \\in {0} \\cap {x} : <>(x = v))", "x = 5 ~> (Never /\\ x = 0)", "~[](x < 9) \\/ [](x < 3)"})
     void aHistoryThatViolatesThePropertyIsNoPass(String formula) throws IOException {
         assertThat(verdict(formula, "PROPERTY Ends P")).isEqualTo(Verdict.UNKNOWN);
     }
@@ -68,7 +68,7 @@ class UncheckedPropertiesTest {
     @ParameterizedTest
     @ValueSource(strings = {"TRUE", "Ends", "[]<>(x = 0) /\\ <>[](x < 3)", "\\A v \\in Nat : x = v ~> x = 0", "[](x = 5 => Ends)",
         "WF_x(Next) => SF_x(Write(1))", "x = 5 ~> [](x = 0)", "[](x < 3) \\/ Ends", "[]<>(x = 1) => []<>(x = 2)",
-        "~[](x = 0)", "[](IF x = 5 THEN Ends ELSE TRUE)"})
+        "[](IF x = 5 THEN Ends ELSE TRUE)"})
     void livenessIsLeftToTheModel(String formula) throws IOException {
         assertThat(verdict(formula, "PROPERTY P")).isEqualTo(Verdict.LINEARIZABLE);
     }
