@@ -43,7 +43,8 @@ final class Vocabulary {
     private final Set<Position> comparedArguments = new HashSet<>();
     /** The strings that the behaviour concatenates with something. */
     private final Set<String> fragments = new HashSet<>();
-    private boolean usesToString;
+    /** Whether the behaviour concatenates a result of ToString with something other than a literal, such as a parameter. */
+    private boolean hasUnknownFragment;
     /** The strings that any action gives to a variable, also one that this behaviour does not use. */
     private final Set<String> assigned = new HashSet<>();
 
@@ -82,16 +83,22 @@ final class Vocabulary {
     }
 
     private void noteComposition(Expr part) {
-        usesToString |= Logic.calls(part, "TLC", "ToString");
-        if (Logic.calls(part, "Sequences", "\\o") || Logic.calls(part, "Sequences", "\\circ")) {
-            part.parts().stream().map(Logic::unfolded).filter(Expr.Literal.class::isInstance)
-                    .forEach(operand -> fragments.addAll(words(operand)));
+        if (!Logic.calls(part, "Sequences", "\\o") && !Logic.calls(part, "Sequences", "\\circ")) {
+            return;
+        }
+        List<Expr> operands = part.parts().stream().map(Logic::unfolded).toList();
+        List<String> literals = operands.stream().filter(Expr.Literal.class::isInstance).flatMap(operand -> words(operand).stream())
+                .toList();
+        if (literals.isEmpty()) {
+            hasUnknownFragment |= operands.stream().anyMatch(operand -> Logic.calls(operand, "TLC", "ToString"));
+        } else {
+            fragments.add(String.join("", literals));
         }
     }
 
-    /** Returns whether the behaviour may put a string together. With ToString, a prefix or suffix may also arrive as an argument. */
+    /** Returns whether a string begins or ends with a fragment. An unknown fragment may be any string of the behaviour. */
     boolean mayBeComposed(String text) {
-        return (usesToString ? strings : fragments).stream()
+        return Stream.concat(fragments.stream(), hasUnknownFragment ? strings.stream() : Stream.empty())
                 .anyMatch(fragment -> !fragment.isEmpty() && (text.startsWith(fragment) || text.endsWith(fragment)));
     }
 

@@ -20,12 +20,15 @@ class HistorySlipsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            "opened"                                         | opened | NOT_LINEARIZABLE
-            "opened"                                         | opend  | UNKNOWN
-            "opened" /\\ Assert(name # "", ToString(name))   | opend  | UNKNOWN
-            "open" \\o "s"                                   | opens  | NOT_LINEARIZABLE
-            "open" \\o "ed"                                  | opens  | LINEARIZABLE
-            LET Join(s) == s \\o ToString(1) IN Join("open") | open2  | LINEARIZABLE
+            "opened"                                                | opened  | NOT_LINEARIZABLE
+            "opened"                                                | opend   | UNKNOWN
+            "opened" /\\ Assert(name # "", ToString(name))           | opend   | UNKNOWN
+            "opened" /\\ Assert(name # "", ToString(name))           | openedd | UNKNOWN
+            "opened" /\\ Assert(name # "", "no " \\o ToString(name))  | openedd | UNKNOWN
+            "open" \\o "s"                                           | opens   | NOT_LINEARIZABLE
+            "open" \\o "ed"                                          | opens   | UNKNOWN
+            "open" \\o name                                          | opens   | LINEARIZABLE
+            LET Join(s) == s \\o ToString(Len(name)) IN Join("open") | open2   | LINEARIZABLE
             """)
     void onlyAStringThatNoActionCanBuildIsASlip(String assigned, String compared, Verdict expected) throws IOException {
         Files.writeString(folder.resolve("Door.cfg"), "INIT Init NEXT Next INVARIANT Safe");
