@@ -95,6 +95,8 @@ public record TranslationCheck(String file, PlusCalModule module) {
             found.addAll(PlusCalFaults.capturedVariable(tree, algorithm()).map(List::of)
                     .orElseGet(() -> fairness ? PlusCalFaults.lostFairness(tree, algorithm()) : List.of()));
             PlusCalFaults.ownStack(details.renamed(), algorithm()).ifPresent(found::add);
+            found.addAll(WrongCalls.in(details, algorithm()));
+            found.addAll(WrongRanges.in(details.renamed(), fresh.tokens(), algorithm()));
             if (tree.end(module.ascii) > module.start) {
                 found.addAll(new IgnoredText(file, module).findings(tree.end(module.ascii)));
             }
