@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.APSubstInNode;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.AtNode;
 import tla2sany.semantic.FormalParamNode;
@@ -151,6 +152,12 @@ final class Nodes {
         // Like a definition of a LET, the @ of an EXCEPT can carry a variable into the scope of ENABLED.
         boolean namesState = node instanceof LetInNode || operator(node).equals("$Except");
         return (passesState || namesState) && mentionsBinder(node, Collections.newSetFromMap(new IdentityHashMap<>()));
+    }
+
+    /** Returns whether a selected subexpression lies in an instance, and may bind the primed variables of an argument. */
+    static boolean selectsBinderOfInstance(SemanticNode selected) {
+        boolean inInstance = selected instanceof SubstInNode || selected instanceof APSubstInNode;
+        return inInstance && mentionsBinder(selected, Collections.newSetFromMap(new IdentityHashMap<>()));
     }
 
     /** Returns whether an expression belongs to an instance that replaces an operator by one that may bind primes. */

@@ -98,7 +98,7 @@ public final class ResolvedReader {
 
     private static ResolvedSpec resolve(ModuleNode root, SanyParser.Parsed parsed, Map<String, List<String>> sources, Modules modules,
             WrittenPositions positions, boolean proofs) {
-        Resolver resolver = new Resolver(modules);
+        Resolver resolver = new Resolver(modules, proofs);
         Map<String, Symbol> names = new LinkedHashMap<>();
         SymbolNode[] visible = Stream.of(root.getConstantDecls(), root.getVariableDecls(), root.getOpDefs(),
                 proofs ? root.getThmOrAssDefs() : new SymbolNode[0]).flatMap(Arrays::stream).toArray(SymbolNode[]::new);

@@ -63,6 +63,7 @@ public final class Translator {
     /** The names whose right-hand sides may have a higher level than the resolver says. */
     private final Set<Name> misleveled = new HashSet<>();
     private final CapturedArguments captures = new CapturedArguments();
+    private final DefinitionCycles cycles = new DefinitionCycles();
 
     /** The meanings of the bound symbols: a term, or the environment of a LET definition. */
     private record Environment(Symbol symbol, @Nullable Term value, @Nullable Environment outer) {
@@ -206,6 +207,7 @@ public final class Translator {
     }
 
     private Term body(Definition definition, List<Term> arguments, @Nullable Environment outer) {
+        cycles.check(definition);
         Environment inner = bound(definition.parameters(), arguments, outer);
         for (Definition.Replacement replacement : definition.substitution()) {
             // TLA+ forbids this, but SANY misses it behind a LET. An outer instance would substitute under its ENABLED.
