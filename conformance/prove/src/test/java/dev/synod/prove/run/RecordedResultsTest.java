@@ -37,6 +37,16 @@ class RecordedResultsTest {
     }
 
     @Test
+    void theKeyChangesWithAClassOfTheResolver() throws Exception {
+        Path module = Files.writeString(folder.resolve("M.tla"), "---- MODULE M ----\n====\n");
+        String before = key(module, "first", "right");
+        // The code of all modules is hashed in each place that has one of them, as in the one jar of the command.
+        Files.writeString(Files.createDirectories(folder.resolve("corrected/dev/synod/spec/sany")).resolve("Rule.class"), "corrected");
+
+        assertThat(key(module, "corrected", "right")).isNotEqualTo(before);
+    }
+
+    @Test
     void aChangedConfigurationMakesARecordStale() throws Exception {
         Path module = Files.writeString(folder.resolve("M.tla"), "---- MODULE M ----\n====\n");
         ProofResults results = new ProofResults(folder.resolve("work"));

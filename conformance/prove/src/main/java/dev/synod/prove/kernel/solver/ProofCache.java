@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ProofCache {
     /** Increase this after a soundness fix: entries of other generations are ignored, so their formulas are proved again. */
-    private static final int GENERATION = 6;
+    private static final int GENERATION = 7;
 
     private ProofCache() {}
 
