@@ -4,7 +4,7 @@ import dev.synod.cli.options.SpecsOption;
 import dev.synod.prove.run.ProofFiles;
 import dev.synod.prove.run.ProofFiles.Content;
 import dev.synod.spec.finding.NearestNames;
-import dev.synod.spec.manifest.ModelFinder;
+import dev.synod.spec.manifest.ProofSources;
 import dev.synod.spec.text.OneLineNames;
 import dev.synod.spec.text.UnusableInputException;
 import java.io.IOException;
@@ -106,14 +106,14 @@ final class ProofSelection {
         }
     }
 
-    /** Returns the modules below a folder, in order. Of hidden and generated folders it returns only the files {@code X_proof.tla}. */
+    /** Returns the modules below a folder, in order. Of the folders with copies it returns only the files {@code X_proof.tla}. */
     private static List<Path> modulesBelow(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
         Path absolute = folder.toAbsolutePath().normalize();
         Set<Path> found = new TreeSet<>();
-        ModelFinder.modulesBelow(folder, path -> false).forEach(module -> found.add(folder.resolve(absolute.relativize(module))));
+        ProofSources.below(folder, path -> false).forEach(module -> found.add(folder.resolve(absolute.relativize(module))));
         try (Stream<Path> files = Files.walk(folder)) {
             files.filter(file -> file.toString().endsWith(ProofFiles.PROOF)).map(OneLineNames::require).forEach(found::add);
         }

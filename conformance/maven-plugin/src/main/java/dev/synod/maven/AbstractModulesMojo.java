@@ -43,7 +43,7 @@ abstract class AbstractModulesMojo extends AbstractToolMojo {
     private List<Path> modules() {
         Exclusions exclusions = exclusions();
         ModelFinder.ignoredForCase(sources(), path -> notSources().contains(path) || exclusions.excludes(path)).forEach(getLog()::warn);
-        List<Path> found = (Files.isDirectory(sources()) ? ModelFinder.modulesBelow(sources(), notSources()::contains)
+        List<Path> found = (Files.isDirectory(sources()) ? modulesBelow(sources())
                 : ModelFinder.modules(sources())).stream().filter(file -> !exclusions.excludes(file)).toList();
         exclusions.report(getLog(), false);
         if (found.isEmpty()) {
@@ -51,6 +51,11 @@ abstract class AbstractModulesMojo extends AbstractToolMojo {
         }
         List<Path> named = inputs().select("module", names(module), found, name -> ModelFinder.modules(found, List.of(name), "synod.module"));
         return inputs().claim(SPECS, named, file -> file, file -> file + " " + library(List.of(file)));
+    }
+
+    /** Returns the modules below a folder that the goal is about. */
+    List<Path> modulesBelow(Path folder) {
+        return ModelFinder.modulesBelow(folder, notSources()::contains);
     }
 
     /** Runs the goal's tool on a module. */

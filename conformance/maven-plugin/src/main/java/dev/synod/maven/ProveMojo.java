@@ -4,11 +4,13 @@ import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.backends.InductionOptions;
 import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.reports.ProofSession;
+import dev.synod.prove.run.AppendedModules;
 import dev.synod.prove.run.ModuleResult;
 import dev.synod.prove.run.ProofFiles;
 import dev.synod.prove.run.ProofListener;
 import dev.synod.prove.run.ProofRunner;
 import dev.synod.spec.cache.ProofResults;
+import dev.synod.spec.manifest.ProofSources;
 import dev.synod.spec.text.UnsupportedByToolException;
 import dev.synod.spec.text.UnusableInputException;
 import dev.synod.tlc.ModuleReport;
@@ -17,8 +19,10 @@ import dev.synod.tlc.process.ModuleTools;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.inject.Inject;
 import org.apache.maven.plugin.descriptor.PluginDescriptor;
@@ -66,12 +70,20 @@ public final class ProveMojo extends AbstractModulesMojo {
     }
 
     @Override
+    List<Path> modulesBelow(Path folder) {
+        Set<Path> skipped = new HashSet<>(notSources());
+        skipped.add(work().toAbsolutePath().normalize());
+        return ProofSources.below(folder, skipped::contains);
+    }
+
+    @Override
     ModuleReport apply(ModuleTools tools, Path module) throws IOException, InterruptedException {
         ProofFiles.Content content = ProofFiles.content(module, library(List.of(module)), ProofFiles.INVARIANT);
         if (content != ProofFiles.Content.PROOFS) {
             return report(module, Status.NOTHING_TO_DO, content == ProofFiles.Content.NOTHING ? "no proof" : "its theorems have no proofs");
         }
-        if (!module.getFileName().toString().endsWith(ProofFiles.PROOF)) {
+        // The proof manager would pass over the modules that follow the first one in a file.
+        if (!module.getFileName().toString().endsWith(ProofFiles.PROOF) && AppendedModules.withProofs(module).isEmpty()) {
             ProofResults.Attempt attempt = new ProofResults(work()).begin(module, library(List.of(module)));
             ModuleReport external = tools.prove(module, tlapm);
             if (external.status() != Status.SKIPPED && external.status() != Status.NOTHING_TO_DO) {

@@ -74,6 +74,18 @@ class ProveMojoTest {
     }
 
     @Test
+    void noModuleIsSkippedForItsNameOrPlace() throws Exception {
+        GoalKit.set(mojo, "tlapm", "no-such-tlapm");
+        String wrong = "---- MODULE %s ----\nTHEOREM FALSE OBVIOUS\n====\n";
+        Files.writeString(Files.createDirectory(folder.resolve(".drafts")).resolve("Draft.tla"), wrong.formatted("Draft"));
+        Files.writeString(folder.resolve("Bags.tla"), wrong.formatted("Bags"));
+        Files.writeString(folder.resolve("First.tla"), "---- MODULE First ----\n====\n" + wrong.formatted("Second"));
+        Files.writeString(folder.resolve("Loud.TLA"), wrong.formatted("Loud"));
+        assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class)
+                .hasMessageContaining("Draft.tla, Bags.tla, First.tla, Loud.TLA");
+    }
+
+    @Test
     void aFalseTheoremWhoseInvariantIsInALibraryFailsTheBuild(@TempDir Path library) throws Exception {
         Files.writeString(library.resolve("Switch.tla"), """
                 ---- MODULE Switch ----

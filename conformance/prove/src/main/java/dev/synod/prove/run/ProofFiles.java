@@ -48,7 +48,7 @@ public final class ProofFiles {
 
     /** Returns what a module has. One that has a theorem and does not parse counts as a proof, so that its error is reported. */
     public static Content content(Path module, List<Path> library, String invariant) throws IOException {
-        if (module.toString().endsWith(PROOF)) {
+        if (module.toString().endsWith(PROOF) || !AppendedModules.withProofs(module).isEmpty()) {
             return Content.PROOFS;
         }
         Specification specification;
@@ -62,7 +62,7 @@ public final class ProofFiles {
         if (own.stream().anyMatch(ProofFiles::hasProof) || addsInduction(specification, invariant)) {
             return Content.PROOFS;
         }
-        return own.isEmpty() ? Content.NOTHING : Content.BARE_THEOREMS;
+        return own.isEmpty() && AppendedModules.withTheorems(module).isEmpty() ? Content.NOTHING : Content.BARE_THEOREMS;
     }
 
     /** Returns whether a module has proofs of its own theorems. One without the keyword of a theorem is not parsed. */

@@ -57,6 +57,8 @@ final class ProofRun {
     static final String FAIRNESS = "The fairness";
     private static final String FINAL_CHECK = "The final check";
     private static final String INNER = "Theorems of an inner module are not checked. Move the module to a file of its own";
+    private static final String APPENDED =
+            "Theorems of a module that follows another one in its file are not checked. Move the module to a file of its own";
 
     private final ProofModules modules;
     private final AutomaticProofs root;
@@ -150,7 +152,9 @@ final class ProofRun {
             refusals.forEach(error -> fail("The module", tree.origin(), error.toString()));
             return result(List.of());
         }
-        if (strict) {
+        // A caller that selects the statements asks about those alone.
+        List<String> appended = complete ? AppendedModules.withProofs(modules.rootFile) : List.of();
+        if (strict && appended.isEmpty()) {
             if (root.methods().written().isEmpty() && !modules.read.warnings().isEmpty()) {
                 // This refuses the text that only TLAPS accepts.
                 SpecificationReader.read(modules.rootFile, modules.folders);
@@ -173,6 +177,7 @@ final class ProofRun {
         reportOthers(entries);
         tree.units(Unit.Nested.class).flatMap(Unit.Nested::theorems).forEach(theorem -> fail(
                 theorem.named().orElse(spec.name() + ":" + theorem.origin().beginLine()), theorem.origin(), INNER));
+        appended.forEach(name -> fail("The module " + name, tree.origin(), APPENDED));
         checkConsistency();
         checkFairness();
         checkModels(entries);

@@ -88,6 +88,11 @@ public final class SourceTree {
 
     /** Returns the files below a directory that have a wanted name, in the order of their paths. */
     public static List<Path> files(Path folder, Predicate<String> wanted, Predicate<Path> skipped) {
+        return files(folder, wanted, skipped, SourceTree::isNoSource);
+    }
+
+    /** Does the same, given which directories hold no sources. */
+    static List<Path> files(Path folder, Predicate<String> wanted, Predicate<Path> skipped, Predicate<Path> noSource) {
         List<Path> found = new ArrayList<>();
         try {
             Path real = folder.toRealPath();
@@ -97,7 +102,7 @@ public final class SourceTree {
                 @Override
                 public FileVisitResult preVisitDirectory(Path visited, BasicFileAttributes attributes)
                         throws IOException {
-                    boolean skip = !visited.equals(folder) && (isNoSource(visited) || skipped.test(visited)
+                    boolean skip = !visited.equals(folder) && (noSource.test(visited) || skipped.test(visited)
                             || Files.isSymbolicLink(visited) && isSeenElsewhere(visited.toRealPath()));
                     return skip ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
                 }
@@ -106,7 +111,7 @@ public final class SourceTree {
                 private boolean isSeenElsewhere(Path target) {
                     boolean isSearched = target.startsWith(real)
                             && Stream.iterate(target, each -> !each.equals(real), Path::getParent)
-                                    .noneMatch(SourceTree::isNoSource);
+                                    .noneMatch(noSource);
                     return isSearched || real.startsWith(target) || !linked.add(target);
                 }
 
@@ -137,7 +142,7 @@ public final class SourceTree {
     }
 
     /** Returns whether a check wrote the folder, in a work folder that lies among the specifications. */
-    private static boolean isGenerated(Path folder) {
+    static boolean isGenerated(Path folder) {
         return folder.getParent() != null && folder.getParent().endsWith("configurations")
                 && folder.getFileName().toString().matches("[0-9a-f]{8}");
     }

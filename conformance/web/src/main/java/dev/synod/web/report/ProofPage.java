@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.index.ModuleIndex;
 import dev.synod.spec.manifest.ModelFinder;
+import dev.synod.spec.manifest.ProofSources;
 import dev.synod.spec.manifest.SourceTree;
 import dev.synod.spec.text.UnusableInputException;
 import dev.synod.spec.text.Words;
@@ -117,7 +118,7 @@ public final class ProofPage {
             throw new UnusableInputException(subject.toString(), "no such file", "a module with a theorem", "correct the name");
         }
         List<Path> proofs = new ArrayList<>();
-        for (Path module : ModelFinder.modulesBelow(subject, path -> false)) {
+        for (Path module : ProofSources.below(subject, path -> false)) {
             if (prover.hasProof().about(module)) {
                 proofs.add(module);
             }
