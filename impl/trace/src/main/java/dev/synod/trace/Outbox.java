@@ -19,6 +19,8 @@ final class Outbox {
     private boolean logged;
     private boolean closed;
     private boolean interrupted;
+    /** Hears of each change once the step's event is written. It runs under this object's lock, so it must take no other. */
+    private Runnable listener = () -> { };
 
     /** What one line of the trace says about a step's messages, and whether further lines may follow. */
     record Part(Sends sends, boolean open) {
@@ -31,17 +33,24 @@ final class Outbox {
 
     /** Adds a message, and returns false if it comes too late. */
     synchronized boolean add(SentMessage message) {
-        return !closed && messages.add(message);
+        if (closed) {
+            return false;
+        }
+        messages.add(message);
+        listener.run();
+        return true;
     }
 
     /** Notes that the transport threw for messages that were added. */
     synchronized void fail(List<SentMessage> sent) {
         failed.addAll(sent);
+        listener.run();
     }
 
     /** Notes that the node crashed before it had sent all messages. */
     synchronized void interrupt() {
         interrupted = true;
+        listener.run();
     }
 
     synchronized void use() {
@@ -51,6 +60,9 @@ final class Outbox {
     synchronized void release() {
         users.remove(Thread.currentThread());
         closed |= logged && users.isEmpty();
+        if (closed) {
+            listener.run();
+        }
     }
 
     /** Notes that the step has its place in the trace. The calling thread must use the outbox. */
@@ -76,11 +88,13 @@ final class Outbox {
     /** Takes no more messages, and returns whether there are any. */
     synchronized boolean close() {
         closed = true;
+        listener.run();
         return !messages.isEmpty();
     }
 
-    /** Returns what the transports have sent since the last call. */
-    synchronized Part take() {
+    /** Returns what the transports have sent since the last call, and reports later changes, except the end of a thread. */
+    synchronized Part take(Runnable whenChanged) {
+        listener = whenChanged;
         Part part = new Part(new Sends(messages, interrupted, failed), !isClosed());
         failed.clear();
         messages.clear();

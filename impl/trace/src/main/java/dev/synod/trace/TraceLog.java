@@ -9,7 +9,6 @@ import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -174,8 +173,7 @@ final class TraceLog implements TestTrace {
     private final Map<String, Integer> open = new TreeMap<>();
     /** Whether the trace is read only once it is closed, so that an event can wait for its messages and needs just one line. */
     private final boolean readAtEnd;
-    /** The outboxes of the events that were written as open, by their numbers. Only the tracer's thread changes it. */
-    private final Map<Long, Outbox> openEvents = new LinkedHashMap<>();
+    private final OpenEvents openEvents = new OpenEvents();
     private final Thread thread;
     /** How many sends have waited to be written, how many of them the current batch covers, and how many are written. */
     private long sendsAwaited;
@@ -229,31 +227,12 @@ final class TraceLog implements TestTrace {
                 return new TraceLog(settings, new FileOutputStream(file.toFile()), file, null, null, whenStopped);
             }
             RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw");
-            FileLock lock = alone(opened, file);
+            FileLock lock = TraceOutput.alone(opened, file);
             opened.setLength(0);
             return new TraceLog(settings, new FileOutputStream(opened.getFD()), file, opened, lock, whenStopped);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Keeps a file from other tracers until it is closed; null on a file system without locks. */
-    private static @Nullable FileLock alone(RandomAccessFile opened, Path file) throws IOException {
-        FileLock lock;
-        try {
-            // Beyond all that is ever written: on some systems nobody can read what is locked.
-            lock = opened.getChannel().tryLock(Long.MAX_VALUE - 1, 1, false);
-        } catch (OverlappingFileLockException e) {
-            lock = null;
-        } catch (IOException e) {
-            return null;
-        }
-        if (lock == null) {
-            opened.close();
-            throw new IllegalStateException("Another tracer writes to " + file + ". Let the threads of a program share one tracer, and "
-                    + "give each process a file of its own (synod replay --merge).");
-        }
-        return lock;
     }
 
     /** Notes that a step is under way, and returns whether the trace is still open. */
@@ -347,6 +326,7 @@ final class TraceLog implements TestTrace {
      * @param node      null for an event without a node and a clock
      * @param readSince what {@link #beginRead} has returned; 0 for other steps
      * @param outbox    has the messages of wrapped transports; null if there are none
+     * @throws UncheckedIOException if the tracer is durable, and this event or an earlier line could not be written
      */
     Slot append(@Nullable String node, Content content, List<Stamp> before, boolean reserved, long readSince, @Nullable Outbox outbox) {
         EventWatcher watcher = watch.events();
@@ -357,6 +337,9 @@ final class TraceLog implements TestTrace {
             slot.whenWritten = whenWritten;
             slot.outbox = outbox;
             await(() -> settings.durable && isQueued && written < slot.n);
+            if (written < slot.n) {
+                requireDurability("The step " + content.action + " is not logged");
+            }
             return slot;
         }
     }
@@ -391,15 +374,50 @@ final class TraceLog implements TestTrace {
         return slot;
     }
 
-    /** If the tracer is durable, waits until the messages that logged steps have sent so far are written. */
-    void awaitDurableSends() {
-        if (settings.durable) {
-            synchronized (this) {
+    /**
+     * Lets the tracer's thread write the messages that were added to an outbox. A durable tracer waits for that if their step is logged.
+     *
+     * @throws UncheckedIOException if the tracer is durable, and these messages or an earlier line could not be written
+     */
+    void writeSends(Outbox outbox) {
+        if (!settings.durable) {
+            announceSends();
+            return;
+        }
+        boolean isLogged = outbox.isLogged();
+        synchronized (this) {
+            if (isLogged) {
                 long ticket = ++sendsAwaited;
-                notifyAll();
+                // Only the first send of a batch has to wake the tracer's thread, and with it all threads that wait.
+                if (ticket == sendsTaken + 1) {
+                    notifyAll();
+                }
                 await(() -> sendsWritten < ticket);
+                if (sendsWritten >= ticket) {
+                    return;
+                }
+            }
+            requireDurability("A message of the step " + outbox.action + " is not sent");
+        }
+    }
+
+    /** Wakes the tracer's thread if an event that it has written needs a send line. */
+    void announceSends() {
+        if (openEvents.hasNews()) {
+            synchronized (this) {
+                notifyAll();
             }
         }
+    }
+
+    /** Throws if a durable tracer has failed to write. Each call gets an exception of its own, since none can suppress itself. */
+    private void requireDurability(String consequence) {
+        if (!settings.durable || failure == null) {
+            return;
+        }
+        String message = consequence + ", because the durable trace cannot be written: " + failure.getMessage();
+        throw failure instanceof UncheckedIOException unwritten ? new UncheckedIOException(message, unwritten.getCause())
+                : new IllegalStateException(message, failure);
     }
 
     private Map<String, Long> advanceClock(String node, List<Stamp> before) {
@@ -484,15 +502,12 @@ final class TraceLog implements TestTrace {
         return readAtEnd && slot.outbox != null && waiting.size() < MANY_HELD && !slot.outbox.isClosed();
     }
 
-    /** Waits while that holds, unless writing has failed, which {@link #close} reports. */
+    /** Waits while that holds, unless writing has failed. */
     private void await(BooleanSupplier condition) {
         boolean interrupted = false;
         while (failure == null && condition.getAsBoolean()) {
             try {
-                // Nobody reports that an outbox has changed, or that its thread has ended.
-                boolean polls = Thread.currentThread().equals(thread)
-                        && (!openEvents.isEmpty() || !waiting.isEmpty() && waiting.element().outbox != null);
-                wait(polls ? POLL_MILLIS : 0);
+                wait(Thread.currentThread().equals(thread) ? millisToNextPoll() : 0);
             } catch (InterruptedException e) {
                 interrupted = true;
             }
@@ -500,6 +515,11 @@ final class TraceLog implements TestTrace {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Returns 0 if there is nothing to poll. Nobody reports that the outbox of a waiting event has closed, or that a thread has ended. */
+    private long millisToNextPoll() {
+        return !waiting.isEmpty() && waiting.element().outbox != null ? POLL_MILLIS : openEvents.millisToNextPoll();
     }
 
     /** Writes the waiting events, on the tracer's thread. */
@@ -537,6 +557,9 @@ final class TraceLog implements TestTrace {
             // Otherwise the events so far would get a footer, and pass for the whole run.
             fail(() -> new IllegalStateException("The tracer ran out of memory, so the trace is incomplete and its verdict is unknown. "
                     + "Raise the Java heap (-Xmx), or log smaller values.", e));
+        } catch (Error e) {
+            // Otherwise a durable step would wait for ever.
+            fail(() -> new IllegalStateException("The tracer's thread has failed, so the trace is incomplete: " + e, e));
         }
     }
 
@@ -549,37 +572,20 @@ final class TraceLog implements TestTrace {
 
     private void writeEvent(Slot slot, boolean isLast) {
         Content event = slot.reserved ? slot.content.uncertain() : slot.content;
-        Outbox.Part part = slot.outbox == null ? Outbox.Part.NONE : take(slot.outbox, isLast);
+        long n = writer.events() + 1;
+        Outbox.Part part = slot.outbox == null ? Outbox.Part.NONE : openEvents.take(n, slot.outbox, isLast);
         Sends sends = slot.outbox == null ? event.listed : event.listed.plus(part.sends());
         String node = Objects.requireNonNullElse(slot.node, TraceEvent.NOBODY);
         String clock = slot.node == null ? null : slot.stamp.json();
-        long n = writer.events() + 1;
         writer.writeJson(n, node, clock, event.action, event.args, event.state.text(), event.state.isRelative(), sends, event.details,
                 withIdsOf(part, slot.ids), part.open());
-        if (part.open()) {
-            openEvents.put(n, Objects.requireNonNull(slot.outbox));
-        }
         if (slot.whenWritten != null) {
             slot.whenWritten.run();
         }
     }
 
     private void writeSendLines(boolean isLast) {
-        openEvents.entrySet().removeIf(event -> {
-            if (!isLast && !event.getValue().hasNews()) {
-                return false;
-            }
-            Outbox.Part part = take(event.getValue(), isLast);
-            writer.writeSends(event.getKey(), part, withIdsOf(part, Map.of()));
-            return !part.open();
-        });
-    }
-
-    private static Outbox.Part take(Outbox outbox, boolean isLast) {
-        if (isLast) {
-            outbox.close();
-        }
-        return outbox.take();
+        openEvents.takeNews(isLast, (n, part) -> writer.writeSends(n, part, withIdsOf(part, Map.of())));
     }
 
     /** Adds the ids that no event has taken yet. Those of a message must not wait for an event that a killed program never logs. */
@@ -594,7 +600,8 @@ final class TraceLog implements TestTrace {
     }
 
     private boolean hasSendLines() {
-        return sendsAwaited > sendsWritten || openEvents.values().stream().anyMatch(Outbox::hasNews);
+        openEvents.pollEndedThreads();
+        return sendsAwaited > sendsWritten || openEvents.hasNews();
     }
 
     /** Waits until there is something to write or the tracer is closed, and returns the events. */

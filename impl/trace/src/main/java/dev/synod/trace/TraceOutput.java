@@ -3,8 +3,12 @@ package dev.synod.trace;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +23,8 @@ final class TraceOutput extends OutputStream {
     /** Whether nothing is passed on before the end, because a stream cannot take back its header. */
     private final boolean deferred;
     private final @Nullable ByteArrayOutputStream kept;
+    /** Whether a write has failed, perhaps halfway. A buffer repeats that write when it is closed, which would garble the last line. */
+    private boolean isBroken;
 
     /** Takes the regular file behind the stream, if there is one. */
     TraceOutput(OutputStream out, @Nullable RandomAccessFile file, boolean headerChanges, @Nullable ByteArrayOutputStream copy) {
@@ -28,6 +34,25 @@ final class TraceOutput extends OutputStream {
         kept = copy == null && deferred ? new ByteArrayOutputStream() : copy;
     }
 
+    /** Keeps a file from other tracers until it is closed; null on a file system without locks. */
+    static @Nullable FileLock alone(RandomAccessFile opened, Path file) throws IOException {
+        FileLock lock;
+        try {
+            // Beyond all that is ever written: on some systems nobody can read what is locked.
+            lock = opened.getChannel().tryLock(Long.MAX_VALUE - 1, 1, false);
+        } catch (OverlappingFileLockException e) {
+            lock = null;
+        } catch (IOException e) {
+            return null;
+        }
+        if (lock == null) {
+            opened.close();
+            throw new IllegalStateException("Another tracer writes to " + file + ". Let the threads of a program share one tracer, and "
+                    + "give each process a file of its own (synod replay --merge).");
+        }
+        return lock;
+    }
+
     @Override
     public void write(int b) throws IOException {
         write(new byte[] {(byte) b}, 0, 1);
@@ -35,11 +60,16 @@ final class TraceOutput extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
+        if (isBroken) {
+            return;
+        }
         if (kept != null) {
             kept.write(bytes, from, length);
         }
         if (!deferred) {
+            isBroken = true;
             out.write(bytes, from, length);
+            isBroken = false;
         }
     }
 
@@ -96,6 +126,9 @@ final class TraceOutput extends OutputStream {
     @Override
     public void flush() throws IOException {
         out.flush();
+        if (out instanceof PrintStream printed && printed.checkError()) {
+            throw new IOException("The PrintStream of the trace reports an error");
+        }
     }
 
     @Override

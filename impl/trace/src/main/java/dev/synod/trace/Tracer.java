@@ -394,7 +394,11 @@ public final class Tracer implements Closeable {
             return with(header.withSource(plus(header.source(), name, conversion.of(value))));
         }
 
-        /** Sets what an event has survived when {@link Step#log} returns; by default {@link Durability#SOON}. */
+        /**
+         * Sets what an event has survived when {@link Step#log} returns; by default {@link Durability#SOON}. With any other, the first step
+         * or message that cannot be written throws an {@link UncheckedIOException}, and so does each later one, unless the tracer is
+         * {@linkplain #onDemand on demand}.
+         */
         public Description durable(Durability wanted) {
             return new Description(header, networks, wanted, conversion, logged, constants, initial, sparse, parts);
         }
@@ -921,6 +925,8 @@ public final class Tracer implements Closeable {
          *
          * @return what a message carries to whoever takes a step because of it; never null, and empty if the tracer is off
          * @throws IllegalStateException if the step has no node or was discarded, or the tracer is closed
+         * @throws UncheckedIOException  if the tracer is {@linkplain Description#durable durable}, and this event or an earlier line could
+         *                               not be written
          */
         public Stamp log() {
             if (trace != null) {

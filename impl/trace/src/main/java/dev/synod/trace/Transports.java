@@ -86,6 +86,7 @@ final class Transports {
         } finally {
             if (!hasLeft) {
                 outbox.fail(sent);
+                trace.announceSends();
             }
             makeCurrent(trace, outbox);
             outbox.release();
@@ -106,8 +107,12 @@ final class Transports {
                     + sent.get(0).message() + ". Log a step for the message, and send it before close()";
             refuse(trace, why, trace.watch.late(new IllegalStateException("The step " + why + ".")));
             return List.of();
-        } else if (!sent.isEmpty() && outbox.isLogged()) {
-            trace.awaitDurableSends();
+        } else if (!sent.isEmpty()) {
+            try {
+                trace.writeSends(outbox);
+            } catch (RuntimeException e) {
+                refuse(trace, outbox.action + " was not written", e);
+            }
         }
         return sent;
     }
@@ -140,6 +145,10 @@ final class Transports {
         LastStep last = current.get();
         if (last != null) {
             last.outbox().interrupt();
+            TraceLog trace = last.trace().get();
+            if (trace != null) {
+                trace.announceSends();
+            }
         }
     }
 }

@@ -145,7 +145,7 @@ class TracerTest {
                 }
             }
         };
-        Tracer tracer = Tracer.of("Counter").durable(Durability.PROCESS).to(full);
+        Tracer tracer = Tracer.of("Counter").to(full);
         for (int i = 0; i < 100; i++) {
             tracer.step("Increment").at("p").log();
         }
