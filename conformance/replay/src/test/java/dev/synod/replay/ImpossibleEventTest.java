@@ -86,7 +86,9 @@ class ImpossibleEventTest {
                     "s' = [s EXCEPT ![p] = s[Peer(p)]]", "s[\"p\"] # <<>> /\\ s' = [s EXCEPT ![\"p\"][1] = m]"),
             List.of("t", "t' = [t EXCEPT !.x = @ \\cup {m}]", "t' = [t EXCEPT !.y = m]", "t' = [t EXCEPT !.x = g]",
                     "t' = [t EXCEPT !.x = @ \\ {m}, !.y = a[p]]", "t' = [t EXCEPT !.x = {m}, !.x = @ \\cup {2}]"),
-            List.of("c", "c' = (c + 1) % 3", "c' = m", "c' \\in {0, m}", "Becomes(c, a[p])", "Among(c')"));
+            List.of("c", "c' = (c + 1) % 3", "c' = m", "c' \\in {0, m}", "Becomes(c, a[p])", "Among(c')",
+                    "(m = 0 /\\ c' = 1) \\/ (m = 1 /\\ c' = 0)", "(m \\in g /\\ c' = 1) \\/ (a[p] = m /\\ c' = 0)",
+                    "(m = 2 /\\ c' = c) \\/ (p # \"r\" /\\ ((m = 0 /\\ c' = 1) \\/ (m = 1 /\\ c' = 0)))"));
     /** How the relation calls an action, whose name takes the place of X. */
     private static final List<String> CALLS = List.of("\\E m \\in 0..2 : X(p, m)", "\\E m \\in 0..2 : X(p, m)", "\\E m \\in 0..2 : X(p, m)",
             "\\E m \\in 0..2 : X(p, m)", "\\E m \\in g : X(p, m)", "\\E m \\in BagToSet(b) : X(p, m)", "s[p] # <<>> /\\ X(p, Head(s[p]))",

@@ -197,7 +197,7 @@ final class EstimatedSteps {
             for (Expr disjunct : parts) {
                 next = either(next, asserted(disjunct, scope));
             }
-            return Collections.unmodifiableMap(next);
+            return next == null ? null : Collections.unmodifiableMap(next);
         } else if (expr.is(Builtin.IF)) {
             Estimate condition = expressions.estimate(parts.get(0), scope);
             return either(condition.is(false) ? null : asserted(parts.get(1), scope),
