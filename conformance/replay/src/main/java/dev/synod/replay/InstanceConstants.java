@@ -6,7 +6,6 @@ import dev.synod.trace.HeaderOptions;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -94,28 +93,17 @@ record InstanceConstants(Map<String, Value> values) {
         return function instanceof Value.Fun pairs ? new Value.Fun(pairs.entries().stream().filter(stays).toList()) : function;
     }
 
-    /** Returns whether a shared step passes the instance by: its node and arguments name an outsider, and none of the instance's own. */
-    boolean excuse(TraceEvent step, TraceHeader header) {
-        if (values.isEmpty()) {
-            return false;
-        }
-        Set<String> named = new HashSet<>(Set.of(step.node()));
-        Stream.ofNullable(step.args()).flatMap(args -> args.values().stream())
-                .flatMap(value -> Stream.concat(Stream.of(value), elements(value).stream())).forEach(value -> named.add(name(value)));
-        return !Collections.disjoint(named, outsiders(header)) && Collections.disjoint(named, names(values.values().stream()));
-    }
-
     private Set<String> outsiders(TraceHeader header) {
         Set<String> outsiders = names(values.keySet().stream().map(header.constants()::get));
         outsiders.removeAll(names(values.values().stream()));
         return outsiders;
     }
 
-    private static Set<String> names(Stream<Value> sets) {
+    static Set<String> names(Stream<Value> sets) {
         return sets.flatMap(set -> elements(set).stream()).map(InstanceConstants::name).collect(Collectors.toCollection(HashSet::new));
     }
 
-    private static String name(Value node) {
+    static String name(Value node) {
         return node instanceof Value.Str text ? text.value() : node.toString();
     }
 }

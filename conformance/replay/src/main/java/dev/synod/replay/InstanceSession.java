@@ -11,11 +11,9 @@ import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -219,11 +217,12 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
                 throw new TraceFormatException(setup.trace, line, 0, "other constants for the instance " + key + ", which has begun",
                         "those of its first step", "Give an instance its constants before any other step or message of it");
             }
-            boolean takesStep = key.equals(own) || isShared && !instance.start().constants().excuse(event.plain(), setup.header);
-            if (instance.at() == null || !takesStep && !isNamed) {
-                return null;
+            boolean takesStep = key.equals(own) || isShared && !setup.keyless.skips(instance.start().constants(), event);
+            Verdict missed = instance.at() != null && isShared && !takesStep ? setup.keyless.missedChange(event, resumed(instance)) : null;
+            if (missed != null || instance.at() == null || !takesStep && !isNamed) {
+                return missed;
             }
-            Verdict against = take(instance, events.seenBy(event, key, takesStep), log, line, explain);
+            Verdict against = take(instance, event, events.seenBy(event, key, takesStep), log, line, explain);
             // Which event begins an instance decides its constants.
             mayComeFirst = lastUsed.mayComeFirst() && (live.get(key) != null || !setup.hasOwnConstants());
             if (against != null) {
@@ -307,11 +306,12 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
         return lastUsed;
     }
 
-    private @Nullable Verdict take(Instance instance, LoggedEvent seen, String from, long line, boolean explain) {
+    private @Nullable Verdict take(Instance instance, LoggedEvent event, LoggedEvent seen, String from, long line, boolean explain) {
         ReplaySession session = resumed(instance);
         session.drainCounts((action, count) -> { });
         ReplaySession.reading(from, session);
-        Verdict against = explain ? session.accept(seen, line) : session.advance(seen, line);
+        Verdict against = setup.keyless.judge(instance.start().constants(), event,
+                () -> explain ? session.accept(seen, line) : session.advance(seen, line));
         crowded |= session.isCrowded();
         if (against instanceof Verdict.Diverged diverged && diverged.divergence() != null) {
             cause = ReplaySession.cause(session, diverged.divergence());
@@ -331,7 +331,7 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
     /** Returns an instance without a key after a shared step. */
     private Instance afterShared(Instance instance, SharedStep step) {
         try {
-            boolean isTaken = take(instance, events.seenBy(step.event(), null, true), step.log(), step.line(), false) == null;
+            boolean isTaken = takeWithoutKey(instance, step, false) == null;
             return isTaken ? kept(instance, step.event()) : new Instance(instance.start(), instance.at(), step);
         } catch (TraceFormatException e) {
             // The event may fit the instances that exist. If another one appears, it gets the error.
@@ -341,13 +341,16 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
 
     /** Returns the verdict on the shared step that an instance could not take before it had a key. */
     private Verdict retaken(Instance instance, @Nullable Value key, boolean explain) {
-        SharedStep step = Objects.requireNonNull(instance.stopped());
-        Verdict against = take(instance, events.seenBy(step.event(), null, true), step.log(), step.line(), explain);
+        Verdict against = takeWithoutKey(instance, Objects.requireNonNull(instance.stopped()), explain);
         return Objects.requireNonNull(InstanceVerdicts.naming(key, against));
     }
 
+    private @Nullable Verdict takeWithoutKey(Instance instance, SharedStep step, boolean explain) {
+        return setup.keyless.skips(instance.start().constants(), step.event()) ? setup.keyless.missedChange(step.event(), resumed(instance))
+                : take(instance, step.event(), events.seenBy(step.event(), null, true), step.log(), step.line(), explain);
+    }
+
     /** Returns the instance with some constants that has taken all shared steps so far, and no other. */
-    @SuppressWarnings("ReferenceEquality")
     private Instance unused(InstanceConstants constants) {
         Unused known = unused.get(constants);
         if (known == null) {
@@ -355,13 +358,9 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
             known = new Unused(new Instance(start, start.initial(), null), null);
             unused.keySet().removeIf(other -> unused.size() > InstanceSetup.MOST_KEPT && !other.values().isEmpty());
         }
-        Deque<SharedStep> missed = new ArrayDeque<>();
-        for (SharedStep step = lastShared; step != null && step != known.upTo(); step = step.before()) {
-            missed.push(step);
-        }
         Instance instance = known.instance();
-        for (SharedStep step : missed) {
-            if (instance.at() != null && instance.stopped() == null && !constants.excuse(step.event().plain(), setup.header)) {
+        for (SharedStep step : SharedStep.between(known.upTo(), lastShared)) {
+            if (instance.at() != null && instance.stopped() == null) {
                 instance = afterShared(instance, step);
             }
         }

@@ -33,6 +33,7 @@ final class InstanceSetup {
     final TraceHeader header;
     /** The session with the header's constants. */
     final ReplaySession usual;
+    final KeylessSteps keyless;
     /** Whether the events come in several orders. No instance is freed then, since another log may still have a step of it. */
     final boolean isMerged;
     /** All events of each part of a partitioned trace; none where they are not known. */
@@ -84,6 +85,7 @@ final class InstanceSetup {
         this.logged = header;
         this.header = header.plain();
         this.isMerged = isMerged;
+        keyless = new KeylessSteps(usual.specification(), this.header, events);
     }
 
     /**

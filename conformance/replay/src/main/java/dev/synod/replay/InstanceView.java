@@ -3,6 +3,7 @@ package dev.synod.replay;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.trace.LoggedEvent;
@@ -54,13 +55,14 @@ record InstanceView(InstanceEvents division, @Nullable Value key, InstanceConsta
         return whole.changed(plain -> constants.in(plain).withOptions(plain.options().withInstances(null)));
     }
 
-    /** Returns what the instance sees of each event, with null where it sees nothing. */
-    List<@Nullable LoggedEvent> seen(List<LoggedEvent> events, boolean mayEnd) {
+    /** Returns what the instance sees of each event, with null where it sees nothing. The specification has the header's constants. */
+    List<@Nullable LoggedEvent> seen(LoadedSpecification specification, List<LoggedEvent> events, boolean mayEnd) {
+        KeylessSteps keyless = new KeylessSteps(specification, whole.plain(), division);
         List<@Nullable LoggedEvent> all = new ArrayList<>();
         boolean hasEnded = false;
         for (LoggedEvent event : events) {
             boolean isOwn = key != null && key.equals(division.keyOf(event.plain()));
-            boolean takesStep = isOwn || division.isShared(event) && !constants.excuse(event.plain(), whole.plain());
+            boolean takesStep = isOwn || division.isShared(event) && !keyless.skips(constants, event);
             boolean sees = !hasEnded && (takesStep || division.keysIn(event).contains(key));
             LoggedEvent seen = sees ? division.seenBy(event, key, takesStep) : null;
             all.add(seen == null ? null : seen.withDetails(seen.details().withInstance(null)));

@@ -48,7 +48,7 @@ record OrderedLogs(LoadedSpecification specification, LoggedHeader header, List<
             InstanceEvents division = InstanceEvents.of(loaded.header().plain(), null);
             InstanceView view = division == null ? null : InstanceView.of(division, loaded.header(), all.events, trace.verdict(), instance);
             LoggedHeader header = view == null ? loaded.header() : view.header();
-            Set<Integer> unseen = view == null ? Set.of() : showOnly(view, all.events);
+            Set<Integer> unseen = view == null ? Set.of() : showOnly(view, specification, all.events);
             if (view != null && !view.constants().values().isEmpty()) {
                 specification = replayer.specs().ofInstance(header.plain()).specification();
             }
@@ -80,8 +80,8 @@ record OrderedLogs(LoadedSpecification specification, LoggedHeader header, List<
     }
 
     /** Replaces the events by what an instance sees. The others stutter, so that the clocks stay valid, and are returned. */
-    private static Set<Integer> showOnly(InstanceView view, List<LoggedEvent> events) {
-        List<@Nullable LoggedEvent> seen = view.seen(events, false);
+    private static Set<Integer> showOnly(InstanceView view, LoadedSpecification specification, List<LoggedEvent> events) {
+        List<@Nullable LoggedEvent> seen = view.seen(specification, events, false);
         Set<Integer> unseen = new HashSet<>();
         for (int i = 0; i < events.size(); i++) {
             LoggedEvent event = seen.get(i);

@@ -94,6 +94,10 @@ final class ReplaySession implements SpecSession, UncheckedMessages {
         this.changes = changes;
     }
 
+    LoadedSpecification specification() {
+        return specification;
+    }
+
     @Override
     public SpecSession fork() {
         return continued(search.fork());

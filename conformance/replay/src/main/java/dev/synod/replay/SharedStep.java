@@ -1,6 +1,8 @@
 package dev.synod.replay;
 
 import dev.synod.trace.LoggedEvent;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -18,5 +20,15 @@ record SharedStep(LoggedEvent event, String log, long line, @Nullable SharedStep
             theirs = theirs.before;
         }
         return false;
+    }
+
+    /** Returns the steps after one, up to and with another, in their order. Null stands for the start. */
+    @SuppressWarnings("ReferenceEquality")
+    static Iterable<SharedStep> between(@Nullable SharedStep taken, @Nullable SharedStep last) {
+        Deque<SharedStep> steps = new ArrayDeque<>();
+        for (SharedStep step = last; step != null && step != taken; step = step.before()) {
+            steps.push(step);
+        }
+        return steps;
     }
 }

@@ -136,7 +136,7 @@ public record TraceWalk(ReplayResult result, LoadedSpecification specification, 
 
     /** Returns the walk of one instance. */
     private TraceWalk of(InstanceView view, Replayer replayer, List<Long> lines) {
-        List<@Nullable LoggedEvent> seen = view.seen(events, true);
+        List<@Nullable LoggedEvent> seen = view.seen(specification, events, true);
         List<LoggedEvent> own = new ArrayList<>();
         List<Long> numbers = new ArrayList<>();
         List<Long> ownLines = new ArrayList<>();

@@ -160,7 +160,7 @@ public final class Plan {
     }
 
     /** Returns whether a quantified identifier is used only by other disjuncts, as v is not by B in {@code \E v \in S : A(v) \/ B}. */
-    boolean ignores(Bound id) {
+    public boolean ignores(Bound id) {
         return ignored.computeIfAbsent(id, this::isUnused);
     }
 
