@@ -218,7 +218,8 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
                         "those of its first step", "Give an instance its constants before any other step or message of it");
             }
             boolean takesStep = key.equals(own) || isShared && !setup.keyless.skips(instance.start().constants(), event);
-            Verdict missed = instance.at() != null && isShared && !takesStep ? setup.keyless.missedChange(event, resumed(instance)) : null;
+            Verdict missed = instance.at() != null && isShared && !takesStep
+                    ? setup.keyless.missedChange(instance.start().constants(), event, resumed(instance)) : null;
             if (missed != null || instance.at() == null || !takesStep && !isNamed) {
                 return missed;
             }
@@ -346,7 +347,8 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
     }
 
     private @Nullable Verdict takeWithoutKey(Instance instance, SharedStep step, boolean explain) {
-        return setup.keyless.skips(instance.start().constants(), step.event()) ? setup.keyless.missedChange(step.event(), resumed(instance))
+        InstanceConstants constants = instance.start().constants();
+        return setup.keyless.skips(constants, step.event()) ? setup.keyless.missedChange(constants, step.event(), resumed(instance))
                 : take(instance, step.event(), events.seenBy(step.event(), null, true), step.log(), step.line(), explain);
     }
 

@@ -84,27 +84,22 @@ final class KeylessSteps {
 
     /**
      * Returns unknown if a skipped step has changed state that is no outsider's own, such as an epoch; otherwise null. The instance would
-     * go on with the old value, and accept stale steps. A collection is not compared, because it may differ by the outsiders' elements.
+     * go on with the old value, and accept stale steps.
      *
      * @param instance stands before the step
      */
-    @Nullable Verdict missedChange(LoggedEvent skipped, ReplaySession instance) {
+    @Nullable Verdict missedChange(InstanceConstants constants, LoggedEvent skipped, ReplaySession instance) {
+        SharedValues values = new SharedValues(new Participants(constants, header)::looksLikeOutsider);
         for (String variable : header.shared()) {
             Value logged = skipped.state().get(variable);
-            if (logged != null && Participants.isSimple(logged) && !mayHave(instance, variable, logged)) {
+            if (logged != null && instance.states().stream().map(state -> state.get(variable))
+                    .noneMatch(known -> known != null && values.keeps(logged, known))) {
                 return new Verdict.Unknown("event " + skipped.n() + " (" + skipped.plain().describe() + ") concerns only those who take no "
                         + "part in this instance, but changes " + variable + ". Change it in an action without such an argument",
                         List.of());
             }
         }
         return null;
-    }
-
-    private static boolean mayHave(ReplaySession instance, String variable, Value logged) {
-        return instance.states().stream().anyMatch(state -> {
-            Value value = state.get(variable);
-            return value != null && InstanceConstants.name(value).equals(InstanceConstants.name(logged));
-        });
     }
 
     /**

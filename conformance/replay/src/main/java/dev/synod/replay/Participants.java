@@ -133,7 +133,7 @@ final class Participants {
     }
 
     /** Returns whether a value has no parts. */
-    static boolean isSimple(Value value) {
+    private static boolean isSimple(Value value) {
         return value instanceof Value.Str || value instanceof Value.Int || value instanceof Value.BigInt || value instanceof Value.Bool
                 || value instanceof Value.Model;
     }

@@ -32,6 +32,7 @@ class KeylessStepsTest {
             Two(x, y) == x = x /\\ y = y /\\ Raise
             Guarded(x) == IsShard(x) /\\ Raise
             Inner == epoch > 0 /\\ \\E x \\in Shard : x = x /\\ Raise
+            Purge(x) == x = x /\\ alive' = {1} /\\ UNCHANGED <<epoch, boots>>
             None == epoch > 0 /\\ Raise
             Next == (\\E e \\in 1..9 : Vote(e)) \\/ (\\E s \\in Shard : Boot(s)) \\/ (%s)
             ====
@@ -129,6 +130,10 @@ class KeylessStepsTest {
         String overShards = "\\E x \\in Shard : One(x)";
         assertOutcome(overShards, header, "'node':'3','action':'One','args':{'x':3},'state':{'epoch':2}", "unknown");
         assertOutcome(overShards, header, "'node':'3','action':'Boot','args':{'s':3},'state':{'boots':1,'epoch':1}", "skips");
+        String withSet = HEADER + ",'shared':['alive']";
+        String purge = "'node':'3','action':'Purge','args':{'x':3},'state':{'alive':{'#set':[1]}}";
+        assertOutcome("\\E x \\in Shard : Purge(x)", withSet, purge, "unknown");
+        assertOutcome(overShards, withSet, "'node':'3','action':'One','args':{'x':3},'state':{'alive':{'#set':[3,2,1]}}", "skips");
     }
 
     @Test
