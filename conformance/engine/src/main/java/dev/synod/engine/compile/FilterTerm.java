@@ -17,11 +17,14 @@ final class FilterTerm {
             SetValue base = SetValue.cast(set.eval(f));
             if (Sets.staysLazy(base)) {
                 Frame made = f.snapshot();
-                return Sets.filtered(base, name, element ->
-                        BoolValue.truth(made.evaluateCopy(g -> pattern.bind(g, element), body, pattern.slot())));
+                return Sets.filtered(base, name, element -> !pattern.excludes(element)
+                        && BoolValue.truth(made.evaluateCopy(g -> pattern.bind(g, element), body, pattern.slot())));
             }
             return Sets.collect(base, element -> {
                 f.watch.tick();
+                if (pattern.excludes(element)) {
+                    return false;
+                }
                 pattern.bind(f, element);
                 return body.test(f);
             });

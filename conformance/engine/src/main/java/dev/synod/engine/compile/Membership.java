@@ -75,7 +75,7 @@ final class Membership {
             Unit.Pattern pattern = unit.pattern(range.symbols(), range.tuple(), scope);
             Term body = unit.term(filter.body(), pattern.scope(), mode);
             return (Guard) f -> {
-                if (!inBase.test(f)) {
+                if (!inBase.test(f) || pattern.excludes(f.slots[slot])) {
                     return false;
                 }
                 pattern.bind(f, f.slots[slot]);

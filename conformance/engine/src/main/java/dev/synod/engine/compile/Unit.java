@@ -5,6 +5,7 @@ import dev.synod.engine.compile.Scope.Closure;
 import dev.synod.engine.compile.Scope.Meaning;
 import dev.synod.engine.compile.Scope.Mode;
 import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
@@ -210,6 +211,16 @@ abstract class Unit {
             for (int i = 0; i < tupleSize; i++) {
                 f.slots[slot + i] = tuple.item(i);
             }
+        }
+
+        /** Returns whether an element differs from every tuple of the pattern's length, so that a filter drops it. */
+        boolean excludes(Value element) {
+            if (tupleSize == 0) {
+                return false;
+            }
+            Value listed = element instanceof FunctionValue function && function.domain().isEnumerable() ? function.table() : element;
+            return listed instanceof TupleValue tuple ? tuple.size() != tupleSize
+                    : listed instanceof FunctionValue || listed.kind() == Value.Kind.MODEL;
         }
     }
 
