@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
@@ -81,6 +82,11 @@ final class Purity {
         return reached(definition, true).stream().noneMatch(name -> isRandom(meaning(name)))
                 && reached(definition, false).stream().noneMatch(name -> parameters.contains(name) || name instanceof ThmOrAssumpDefNode
                         || hasEffect(meaning(name)));
+    }
+
+    /** Returns whether a definition depends on a variable. TLC's own bound of the level overlooks operators that are arguments. */
+    boolean readsVariable(OpDefNode definition) {
+        return reached(definition, false).stream().anyMatch(name -> name.getKind() == ASTConstants.VariableDeclKind);
     }
 
     private Set<SymbolNode> reached(OpDefNode start, boolean throughValues) {

@@ -99,7 +99,8 @@ public final class Substitutions {
     private void keep(OpDefNode definition) {
         if (definition.getArity() != 0 || !keepable.contains(definition)
                 || definition.getName().toString().equals(System.getProperty(SpecProcessor.LAZY_CONSTANT_OPERATORS))
-                || tool.getLevelBound(definition.getBody(), Context.Empty, toolId) != LevelConstants.ConstantLevel) {
+                || tool.getLevelBound(definition.getBody(), Context.Empty, toolId) != LevelConstants.ConstantLevel
+                || purity.readsVariable(definition)) {
             return;
         }
         Object value;
