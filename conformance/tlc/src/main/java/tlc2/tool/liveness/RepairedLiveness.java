@@ -37,6 +37,20 @@ public final class RepairedLiveness {
         }
     }
 
+    /** Returns the number of buckets that the scan of a component visits. A lookup grows a full table, so one comes first. */
+    public static int finalCapacity(TableauNodePtrTable component) {
+        component.getLoc(0, 0);
+        return component.getSize();
+    }
+
+    /**
+     * Returns false, so that the application of a function in a temporal formula is evaluated like any other predicate. TLC would take the
+     * body of a lazy function, without its EXCEPT and without binding its argument.
+     */
+    public static boolean isUnfolded(Object function) {
+        return false;
+    }
+
     /** Returns false for a tableau node that contains a false constant; null leaves the state predicates to TLC. */
     public static @Nullable Object consistent(TBGraphNode node, @Nullable TLCState state, @Nullable ITool tool) {
         TBPar particle = node.getPar();

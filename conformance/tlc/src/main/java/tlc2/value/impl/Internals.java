@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
+import tlc2.tool.TLCState;
 
 /**
  * What the kit needs of TLC's values and what releases of TLC hide, or call otherwise. The one place for such differences,
@@ -13,6 +14,7 @@ public final class Internals {
     private static final VarHandle KNOWN = field(LazyValue.class, "val", Value.class);
     private static final VarHandle PARAMETERS = field(FcnLambdaValue.class, "params", FcnParams.class);
     private static final VarHandle EXCEPTS = field(FcnLambdaValue.class, "excepts", ValueExcept[].class);
+    private static final VarHandle NEXT_STATE = field(FcnLambdaValue.class, "pstate", TLCState.class);
     private static final MethodHandle APPLY = apply();
 
     private Internals() {}
@@ -65,6 +67,11 @@ public final class Internals {
 
     static ValueExcept[] excepts(FcnLambdaValue function) {
         return (ValueExcept[]) EXCEPTS.get(function);
+    }
+
+    /** Returns whether a function was made under a prime, where TLC has no second state. */
+    static boolean isPrimed(FcnLambdaValue function) {
+        return (TLCState) NEXT_STATE.get(function) == null;
     }
 
     static void forgetExcepts(FcnLambdaValue function) {

@@ -2,6 +2,7 @@ package tlc2.value.impl;
 
 import java.io.IOException;
 import java.util.Arrays;
+import tlc2.module.Integers;
 import tlc2.output.EC;
 import tlc2.tool.EvalControl;
 import tlc2.tool.EvalException;
@@ -100,6 +101,19 @@ public final class RepairedValues {
         }
         function.fcnRcd = (FcnRcdValue) written.toFcnRcd();
         return function.fcnRcd;
+    }
+
+    /**
+     * Returns whether a value is a lazy function whose body may stand for its application in an initial predicate or an action. If not, TLC
+     * applies it like any other function.
+     */
+    public static boolean isGivenByItsBody(Object value) {
+        return value instanceof FcnLambdaValue function && Internals.excepts(function) == null && !Internals.isPrimed(function);
+    }
+
+    /** Returns the quotient as the module Integers has it, which extends Naturals and so has the same operator. */
+    public static Object quotient(IntValue dividend, IntValue divisor) {
+        return Integers.Divide(dividend, divisor);
     }
 
     /** Refuses a string in the place of a sequence: TLA+ does not say what its characters are. */

@@ -10,6 +10,7 @@ import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tlc2.module.Bags;
+import tlc2.module.Naturals;
 import tlc2.module.Sequences;
 import tlc2.tool.AbstractChecker;
 import tlc2.tool.EvalControl;
@@ -18,6 +19,7 @@ import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateFun;
 import tlc2.tool.TLCStateMut;
 import tlc2.tool.liveness.RepairedLiveness;
+import tlc2.tool.liveness.TableauNodePtrTable;
 import tlc2.util.Context;
 import tlc2.util.FP64;
 import util.UniqueString;
@@ -143,6 +145,53 @@ public final class Symptoms {
         FcnParams parameters = new FcnParams(new FormalParamNode[][] {{null, null}, {null}}, new boolean[] {false, true},
                 new Value[] {set(ONE, TWO), set(new TupleValue(ONE))});
         return !(((TupleValue) parameters.elements().nextElement()).elems[2] instanceof TupleValue);
+    }
+
+    /** Returns whether TLC has the evaluator of the 1.7 releases; only a parsed module could show this fault itself. */
+    public static boolean longerTupleInFilter() {
+        return staleArgument();
+    }
+
+    /** Returns whether TLC counts the arguments of {@code [<<a>> \in {<<1, 2>>} |-> a]}, which it does before it binds them. */
+    public static boolean longerTupleInFunction() {
+        Value pairs = set(new TupleValue(ONE, TWO));
+        try {
+            return new FcnParams(new FormalParamNode[][] {{null}}, new boolean[] {true}, new Value[] {pairs}).size() == 1;
+        } catch (RuntimeException e) {
+            return false;
+        }
+    }
+
+    /** Returns whether {@code (0 - 1) \div 2} is 0 in the module Naturals. */
+    public static boolean negativeQuotient() {
+        return Naturals.Divide(IntValue.gen(-1), TWO).val == 0;
+    }
+
+    /** Returns true: the repair changes no formula's meaning, so that it applies wherever it fits. */
+    public static boolean guardWithoutExcept() {
+        return true;
+    }
+
+    /** Returns whether TLC has the evaluator of the 1.7 releases. Later ones have the fault too, but mark a prime in another way. */
+    public static boolean unprimedAt() {
+        return staleArgument();
+    }
+
+    /** Returns true: a TLC that has the call which the repair replaces either keeps the backslashes or refuses them. */
+    public static boolean escapeInConfiguration() {
+        return true;
+    }
+
+    /** Returns whether a lookup moves the entries of the table in which TLC keeps a strongly connected component. */
+    public static boolean partlyScannedComponent() {
+        int capacity = 4;
+        TableauNodePtrTable table = new TableauNodePtrTable(capacity);
+        // The table counts as full at three quarters.
+        for (long state = 1; state < capacity; state++) {
+            table.put(state, 0, 0);
+        }
+        table.getLoc(1, 0);
+        return table.getSize() != capacity;
     }
 
     /** Returns whether {@code BagCardinality} overflows for a bag with more elements than there are integers. */

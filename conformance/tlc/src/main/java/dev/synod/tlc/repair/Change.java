@@ -4,7 +4,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** An edit of one of TLC's class files. */
 @NullMarked
-sealed interface Change permits Patch, Prologue, Redirect {
+sealed interface Change permits Patch, Prologue, Redirect, TypeTest {
     /** Returns the edited class, as named in a class file. */
     String type();
 }

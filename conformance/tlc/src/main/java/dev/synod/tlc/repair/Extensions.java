@@ -10,10 +10,10 @@ import org.jspecify.annotations.NullMarked;
 final class Extensions {
     private static final String OURS = "tlc2/tool/extension/";
     private static final List<String> CLASSES = List.of("Aliases", "Call", "ChiSquare", "CollectionOperators", "Contexts", "Effects",
-            "Environment", "GraphOperators", "HeadStart", "JsonNumber", "JsonOperators", "Launch", "Levels", "LogLines", "Members",
-            "NoRemoteCalls", "Notifications", "NumericOperators", "Operator", "Overrides", "Periodic", "Possible", "Postconditions",
-            "ProgressReports", "Purity", "Registers", "SearchFacts", "Startup", "Steps", "Substitutions", "SystemOperators",
-            "TemporalFormulas", "ValueOrder", "WorkerSteps");
+            "Environment", "GraphOperators", "HeadStart", "JsonNumber", "JsonOperators", "Lassos", "Launch", "Levels", "LogLines",
+            "Members", "NoRemoteCalls", "Notifications", "NumericOperators", "Operator", "Overrides", "Periodic", "Possible",
+            "Postconditions", "ProgressReports", "Purity", "Registers", "SearchFacts", "Startup", "Steps", "Substitutions",
+            "SystemOperators", "TemporalFormulas", "ValueOrder", "WorkerSteps");
 
     private static final String TOOL = "tlc2/tool/impl/Tool";
     private static final String PROCESSOR = "tlc2/tool/impl/SpecProcessor";
@@ -37,7 +37,7 @@ final class Extensions {
     }
 
     static List<Change> changes() {
-        return Stream.of(operators(), steps(), levels(), temporalFormulas(), results(), notifications(), startup())
+        return Stream.of(operators(), steps(), levels(), temporalFormulas(), results(), lassos(), notifications(), startup())
                 .flatMap(List::stream).toList();
     }
 
@@ -53,6 +53,15 @@ final class Extensions {
                 new Prologue(recorder, "progress", "(ZIJJJJJ)V", 0, ours, "progress"),
                 new Redirect("tlc2/tool/liveness/LiveWorker", "printTrace", "newFixedThreadPool",
                         "(I)Ljava/util/concurrent/ExecutorService;", "", ours, "pool"));
+    }
+
+    private static List<Change> lassos() {
+        String ours = OURS + "Lassos";
+        String worker = "tlc2/tool/liveness/LiveWorker";
+        return List.of(
+                new Redirect(worker, "printTrace", "printState", "(Ltlc2/tool/TLCStateInfo;)V", "", ours, "state"),
+                new Redirect(worker, "printTrace", "printBackToState", "(Ltlc2/tool/TLCStateInfo;J)V", "", ours, "loop"),
+                new Redirect(worker, "printTrace", "printStutteringState", "(I)V", "", ours, "stuttering"));
     }
 
     private static List<Change> notifications() {

@@ -75,6 +75,8 @@ final class Patcher extends ClassVisitor {
         for (Change change : changes) {
             if (change instanceof Redirect redirect && redirect.edits(name)) {
                 body = redirecting(redirect, body);
+            } else if (change instanceof TypeTest test && test.method().equals(name)) {
+                body = testing(test, body);
             } else if (change instanceof Prologue prologue && prologue.method().equals(name) && prologue.descriptor().equals(descriptor)) {
                 applied.add(prologue);
                 body = starting(prologue, (access & Opcodes.ACC_STATIC) != 0, body);
@@ -83,7 +85,7 @@ final class Patcher extends ClassVisitor {
         return body;
     }
 
-    private static MethodVisitor starting(Prologue prologue, boolean fixed, MethodVisitor next) {
+    private MethodVisitor starting(Prologue prologue, boolean fixed, MethodVisitor next) {
         List<Type> passed = new ArrayList<>(fixed ? List.of() : List.of(Type.getObjectType(prologue.type())));
         passed.addAll(List.of(Type.getArgumentTypes(prologue.descriptor())));
         // This class of TLC is not public; our methods take it by its interface.
@@ -93,6 +95,12 @@ final class Patcher extends ClassVisitor {
         Type object = Type.getType(Object.class);
         return new MethodVisitor(Opcodes.ASM9, next) {
             @Override
+            public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean onInterface) {
+                patchedBefore |= owner.equals(prologue.ours()) && name.equals(prologue.handler());
+                super.visitMethodInsn(opcode, owner, name, descriptor, onInterface);
+            }
+
+            @Override
             public void visitCode() {
                 super.visitCode();
                 int slot = 0;
@@ -100,7 +108,7 @@ final class Patcher extends ClassVisitor {
                     visitVarInsn(parameter.getOpcode(Opcodes.ILOAD), slot);
                     slot += parameter.getSize();
                 }
-                visitMethodInsn(Opcodes.INVOKESTATIC, prologue.ours(), prologue.handler(),
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, prologue.ours(), prologue.handler(),
                         Type.getMethodDescriptor(object, passed.toArray(new Type[0])), false);
                 Label stock = new Label();
                 visitInsn(Opcodes.DUP);
@@ -136,6 +144,20 @@ final class Patcher extends ClassVisitor {
                     super.visitMethodInsn(Opcodes.INVOKESTATIC, redirect.ours(), redirect.handler(), redirect.handlerDescriptor(), false);
                 } else {
                     super.visitMethodInsn(opcode, owner, name, descriptor, onInterface);
+                }
+            }
+        };
+    }
+
+    private MethodVisitor testing(TypeTest test, MethodVisitor next) {
+        return new MethodVisitor(Opcodes.ASM9, next) {
+            @Override
+            public void visitTypeInsn(int opcode, String type) {
+                if (opcode == Opcodes.INSTANCEOF && type.equals(test.tested())) {
+                    applied.add(test);
+                    super.visitMethodInsn(Opcodes.INVOKESTATIC, test.ours(), test.handler(), "(Ljava/lang/Object;)Z", false);
+                } else {
+                    super.visitTypeInsn(opcode, type);
                 }
             }
         };

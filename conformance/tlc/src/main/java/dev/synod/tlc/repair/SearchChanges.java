@@ -8,6 +8,9 @@ final class SearchChanges {
     static final String STEPS = "tlc2/tool/repair/RepairedSteps";
     static final String EXIT = "tlc2/tool/repair/RepairedExit";
     static final String LIVENESS = "tlc2/tool/liveness/RepairedLiveness";
+    static final String PRIMED_AT = "tlc2/tool/repair/PrimedAt";
+    static final String TUPLES = "tlc2/tool/repair/TuplePatterns";
+    static final String CONFIG_STRINGS = "tlc2/tool/repair/ConfigStrings";
 
     private static final String TOOL = "tlc2/tool/impl/Tool";
     private static final String ITOOL = "tlc2/tool/ITool";
@@ -58,8 +61,45 @@ final class SearchChanges {
             new Redirect(string, "read", "readString", "(I)Ljava/lang/String;", "util/IDataInputStream", ours, "read")};
     }
 
+    static Change[] guardWithoutExcept() {
+        String ours = "tlc2/value/impl/RepairedValues";
+        String lazy = "tlc2/value/impl/FcnLambdaValue";
+        return new Change[] {
+            new TypeTest(TOOL, "getInitStatesAppl", lazy, ours, "isGivenByItsBody"),
+            new TypeTest(TOOL, "getNextStatesApplSwitch", lazy, ours, "isGivenByItsBody"),
+            new TypeTest(TOOL, "enabledApplImpl", lazy, ours, "isGivenByItsBody"),
+            new TypeTest(LIVE + "Liveness", "astToLiveAppl", "tlc2/value/IFcnLambdaValue", LIVENESS, "isUnfolded")};
+    }
+
+    static Change unprimedAt() {
+        return beforeEvaluation(PRIMED_AT);
+    }
+
+    static Change longerTupleInFilter() {
+        return beforeEvaluation(TUPLES);
+    }
+
+    static Change longerTupleInFunction() {
+        return new Patch("tlc2/value/impl/FcnParams", "size", "()I", false, false, TUPLES, "requireMatches");
+    }
+
+    private static Change beforeEvaluation(String ours) {
+        return new Prologue(TOOL, "evalImpl", "(Ltla2sany/semantic/SemanticNode;Ltlc2/util/Context;Ltlc2/tool/TLCState;Ltlc2/tool/TLCState;"
+                + "ILtlc2/tool/coverage/CostModel;)Ltlc2/value/impl/Value;", 7, ours, "evaluate");
+    }
+
+    static Change escapeInConfiguration() {
+        return new Redirect("tlc2/tool/impl/ModelConfig", "parseValue", "substring", "(II)Ljava/lang/String;", "java/lang/String",
+                CONFIG_STRINGS, "characters");
+    }
+
     static Change lostCycle() {
         return new Redirect(LIVE + "TableauDiskGraph", "recordNode", "put", "(JIJ)V", LIVE + "TableauNodePtrTable", LIVENESS, "record");
+    }
+
+    static Change partlyScannedComponent() {
+        return new Redirect(LIVE + "LiveWorker", "checkComponent", "getSize", "()I", LIVE + "TableauNodePtrTable", LIVENESS,
+                "finalCapacity");
     }
 
     static Change constantInTableau() {

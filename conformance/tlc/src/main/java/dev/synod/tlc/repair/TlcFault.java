@@ -51,6 +51,10 @@ public enum TlcFault {
     /** A function cannot be written out if a tuple of names comes after several names in one set. */
     TUPLE_AFTER_NAMES("found by this project",
             Patch.before("FcnParams", "elements", "()Ltlc2/value/impl/ValueEnumeration;", "arguments")),
+    /** A filter with a tuple of names keeps a longer tuple whose first components satisfy it. */
+    LONGER_TUPLE_IN_FILTER("tlaplus/tlaplus commit ec64e69", SearchChanges.longerTupleInFilter()),
+    /** A function binds a tuple of names to the first components of a longer tuple. */
+    LONGER_TUPLE_IN_FUNCTION("found by this project", SearchChanges.longerTupleInFunction()),
     /** The copies in a bag are added without looking for an overflow. */
     COPIES_OVERFLOW("found by this project",
             Patch.operator("Bags", "BagCardinality", "(Ltlc2/value/impl/Value;)Ltlc2/value/impl/IntValue;", "countable"),
@@ -77,6 +81,16 @@ public enum TlcFault {
     SHIFTED_EXCEPT("found by this project",
             Patch.before("FcnRcdValue", "takeExcept",
                     "(Ltlc2/value/impl/ValueExcept;)Ltlc2/value/impl/Value;", "exceptOnInterval")),
+    /** Without the module Integers, a quotient between -1 and 0 is rounded up. */
+    NEGATIVE_QUOTIENT("tlaplus/tlaplus commit 52a6ba2",
+            Patch.operator("Naturals", "Divide", "(Ltlc2/value/impl/IntValue;Ltlc2/value/impl/IntValue;)Ltlc2/value/impl/IntValue;",
+                    "quotient")),
+    /** A formula that applies a lazy function is replaced by the function's body, without its EXCEPT or prime. */
+    GUARD_WITHOUT_EXCEPT("tlaplus/tlaplus#1515", SearchChanges.guardWithoutExcept()),
+    /** A prime has no effect on the {@code @} of an EXCEPT. */
+    UNPRIMED_AT("tlaplus/tlaplus#1521", SearchChanges.unprimedAt()),
+    /** A string in a configuration keeps the backslashes of its escapes. */
+    ESCAPE_IN_CONFIGURATION("tlaplus/tlaplus#1503", SearchChanges.escapeInConfiguration()),
     /** An operator's argument keeps a cached value although a variable that it depends on has another one. */
     STALE_ARGUMENT("tlaplus/tlaplus#798", SearchChanges.staleArgument()),
     /** A variable behind a label, a LET or an instance's definition is not recognized as one, and gets no value. */
@@ -89,6 +103,8 @@ public enum TlcFault {
     MIXED_SUCCESSORS("tlaplus/tlaplus commit d2db743", SearchChanges.mixedSuccessors()),
     /** Part of the behavior graph is never built, so that a liveness violation is missed. */
     LOST_CYCLE("tlaplus/tlaplus#971", SearchChanges.lostCycle()),
+    /** The table of a strongly connected component grows during its scan, so that a liveness violation is missed. */
+    PARTLY_SCANNED_COMPONENT("tlaplus/tlaplus#1523", SearchChanges.partlyScannedComponent()),
     /** FALSE inside a temporal formula counts as TRUE. */
     CONSTANT_IN_TABLEAU("tlaplus/tlaplus#604", SearchChanges.constantInTableau()),
     /** A negated temporal formula inside another temporal formula counts as TRUE. */
