@@ -3,6 +3,7 @@ package tlc2.tool.repair;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ASTConstants;
+import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.SemanticNode;
@@ -11,9 +12,11 @@ import tlc2.tool.TLCState;
 import tlc2.tool.coverage.CostModel;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
+import tlc2.value.IFcnLambdaValue;
 import tlc2.value.Values;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.Enumerable;
+import tlc2.value.impl.FcnLambdaValue;
 import tlc2.value.impl.FcnParams;
 import tlc2.value.impl.ModelValue;
 import tlc2.value.impl.Reducible;
@@ -26,7 +29,7 @@ import tlc2.value.impl.ValueEnumeration;
 import tlc2.value.impl.ValueVec;
 import util.Assert;
 
-/** Binds {@code <<a, b>> \in S} in a filter and a function, where TLC takes the first components of a longer tuple. */
+/** Binds {@code <<a, b>> \in S} in a filter, and the parameters of a function, where TLC takes the first components of a longer tuple. */
 @NullMarked
 public final class TuplePatterns {
     private TuplePatterns() {
@@ -102,6 +105,29 @@ public final class TuplePatterns {
             }
         }
         return null;
+    }
+
+    /** Ends the evaluation if a function with several parameters is applied to another number of arguments. Returns null. */
+    public static @Nullable Object requireArity(FcnLambdaValue function, Value argument) {
+        int arity = function.getParams().length();
+        if (arity > 1 && argument.toTuple() instanceof TupleValue arguments && arguments.size() != arity) {
+            throw new Assert.TLCRuntimeException("Attempted to apply a function of " + arity + " arguments to:\n"
+                    + Values.ppr(argument.toString()) + "\nwhich is not in its domain.");
+        }
+        return null;
+    }
+
+    /** Does the same where TLC puts a function's body in the place of its application. */
+    public static @Nullable Object requireArityInGuard(Tool tool, IFcnLambdaValue function, ExprOrOpArgNode[] application, Context context,
+            TLCState state, TLCState next, int control) {
+        int arity = function.getParams().length();
+        // TLC evaluates the argument too, so f[a, b] is judged by its form.
+        boolean isWrittenOut = application[1] instanceof OpApplNode tuple && ASTConstants.OP_tup.equals(tuple.getOperator().getName())
+                && tuple.getArgs().length == arity;
+        if (arity == 1 || isWrittenOut) {
+            return null;
+        }
+        return requireArity((FcnLambdaValue) function, tool.eval(application[1], context, state, next, control, CostModel.DO_NOT_RECORD));
     }
 
     private static RuntimeException mismatch(Value element, int length) {

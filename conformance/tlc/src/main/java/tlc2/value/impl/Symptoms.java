@@ -172,8 +172,8 @@ public final class Symptoms {
         return true;
     }
 
-    /** Returns whether TLC has the evaluator of the 1.7 releases. Later ones have the fault too, but mark a prime in another way. */
-    public static boolean unprimedAt() {
+    /** Returns whether TLC has the evaluator of the 1.7 releases. Later ones have the fault too, but keep arguments in another way. */
+    public static boolean misboundAt() {
         return staleArgument();
     }
 

@@ -40,8 +40,8 @@ public final class Repairs {
     private static final List<String> OURS = List.of("tlc2/value/impl/Internals", "tlc2/value/impl/RepairedValues",
             "tlc2/value/impl/RepairedValues$LastElements", SearchChanges.STEPS, SearchChanges.LIVENESS, "tlc2/tool/liveness/FairBehaviors",
             "tlc2/tool/liveness/FairBehaviors$Key", "tlc2/tool/liveness/FairBehaviors$Node", "tlc2/tool/liveness/FairBehaviors$Frame",
-            "tlc2/tool/liveness/FairBehaviors$Component", SearchChanges.EXIT, SearchChanges.PRIMED_AT, SearchChanges.TUPLES,
-            SearchChanges.CONFIG_STRINGS);
+            "tlc2/tool/liveness/FairBehaviors$Component", SearchChanges.EXIT, SearchChanges.EXCEPT_AT, SearchChanges.EXCEPT_AT + "$Binding",
+            SearchChanges.TUPLES, SearchChanges.CONFIG_STRINGS);
     private static final Map<Path, Repairs> KNOWN = new ConcurrentHashMap<>();
 
     private final Path tools;

@@ -8,7 +8,7 @@ final class SearchChanges {
     static final String STEPS = "tlc2/tool/repair/RepairedSteps";
     static final String EXIT = "tlc2/tool/repair/RepairedExit";
     static final String LIVENESS = "tlc2/tool/liveness/RepairedLiveness";
-    static final String PRIMED_AT = "tlc2/tool/repair/PrimedAt";
+    static final String EXCEPT_AT = "tlc2/tool/repair/ExceptAt";
     static final String TUPLES = "tlc2/tool/repair/TuplePatterns";
     static final String CONFIG_STRINGS = "tlc2/tool/repair/ConfigStrings";
 
@@ -71,16 +71,25 @@ final class SearchChanges {
             new TypeTest(LIVE + "Liveness", "astToLiveAppl", "tlc2/value/IFcnLambdaValue", LIVENESS, "isUnfolded")};
     }
 
-    static Change unprimedAt() {
-        return beforeEvaluation(PRIMED_AT);
+    static Change[] misboundAt() {
+        return new Change[] {
+            new Prologue("tlc2/tool/impl/SpecProcessor", "processConstants", "(Ltla2sany/semantic/SemanticNode;)V", 2, EXCEPT_AT,
+                    "prepare"),
+            beforeEvaluation(EXCEPT_AT)};
     }
 
     static Change longerTupleInFilter() {
         return beforeEvaluation(TUPLES);
     }
 
-    static Change longerTupleInFunction() {
-        return new Patch("tlc2/value/impl/FcnParams", "size", "()I", false, false, TUPLES, "requireMatches");
+    static Change[] longerTupleInFunction() {
+        return new Change[] {
+            new Patch("tlc2/value/impl/FcnParams", "size", "()I", false, false, TUPLES, "requireMatches"),
+            new Prologue("tlc2/value/impl/FcnLambdaValue", "apply", "(Ltlc2/value/impl/Value;I)Ltlc2/value/impl/Value;", 2, TUPLES,
+                    "requireArity"),
+            new Prologue(TOOL, "getFcnContext", "(Ltlc2/value/IFcnLambdaValue;[Ltla2sany/semantic/ExprOrOpArgNode;Ltlc2/util/Context;"
+                    + "Ltlc2/tool/TLCState;Ltlc2/tool/TLCState;ILtlc2/tool/coverage/CostModel;)Ltlc2/util/Context;", 7, TUPLES,
+                    "requireArityInGuard")};
     }
 
     private static Change beforeEvaluation(String ours) {

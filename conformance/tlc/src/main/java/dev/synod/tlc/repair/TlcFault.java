@@ -53,7 +53,7 @@ public enum TlcFault {
             Patch.before("FcnParams", "elements", "()Ltlc2/value/impl/ValueEnumeration;", "arguments")),
     /** A filter with a tuple of names keeps a longer tuple whose first components satisfy it. */
     LONGER_TUPLE_IN_FILTER("tlaplus/tlaplus commit ec64e69", SearchChanges.longerTupleInFilter()),
-    /** A function binds a tuple of names to the first components of a longer tuple. */
+    /** A function binds a tuple of names, or its several parameters, to the first components of a longer tuple. */
     LONGER_TUPLE_IN_FUNCTION("found by this project", SearchChanges.longerTupleInFunction()),
     /** The copies in a bag are added without looking for an overflow. */
     COPIES_OVERFLOW("found by this project",
@@ -87,8 +87,8 @@ public enum TlcFault {
                     "quotient")),
     /** A formula that applies a lazy function is replaced by the function's body, without its EXCEPT or prime. */
     GUARD_WITHOUT_EXCEPT("tlaplus/tlaplus#1515", SearchChanges.guardWithoutExcept()),
-    /** A prime has no effect on the {@code @} of an EXCEPT. */
-    UNPRIMED_AT("tlaplus/tlaplus#1521", SearchChanges.unprimedAt()),
+    /** A prime has no effect on the {@code @} of an EXCEPT, and an operator that is called in another EXCEPT sees that one's. */
+    MISBOUND_AT("tlaplus/tlaplus#1521", SearchChanges.misboundAt()),
     /** A string in a configuration keeps the backslashes of its escapes. */
     ESCAPE_IN_CONFIGURATION("tlaplus/tlaplus#1503", SearchChanges.escapeInConfiguration()),
     /** An operator's argument keeps a cached value although a variable that it depends on has another one. */

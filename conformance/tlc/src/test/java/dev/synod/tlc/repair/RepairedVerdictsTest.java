@@ -127,17 +127,34 @@ class RepairedVerdictsTest {
             <<<<1>>>>    ; [<<<<x>>>> EXCEPT ![1] = [@ EXCEPT ![1] = @']]
             <<<<3>>>>    ; [<<<<x>>>> EXCEPT ![1] = [@ EXCEPT ![1] = @ + 2]']
             <<1>>        ; [<<x>> EXCEPT ![1] = IF ENABLED (x' = 7 /\\ @' = 7) THEN 1 ELSE 2]
+            <<TRUE>>     ; [<<x>> EXCEPT ![1] = (ENABLED (@ = 1))']
+            <<<<0, 1>>>> ; [<<x>> EXCEPT ![1] = [k \\in 1..2 |-> IF k = 1 THEN @ ELSE @']]
             """)
     void aPrimeReachesTheAt(String value, String expression) throws IOException, InterruptedException {
         assertStep("Primed(v) == v'\n", "y' = " + expression, value);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LET Add(n) == n + @ IN [<<5>> EXCEPT ![1] = Add(@)]", "Updated(<<5>>, LAMBDA n : n + @)"})
+    void anAtBelongsToTheExceptInWhichItIsWritten(String inner) throws IOException, InterruptedException {
+        assertStep("Updated(f, Op(_)) == [f EXCEPT ![1] = Op(@)]\n", "y' = [<<x + 10>> EXCEPT ![1] = " + inner + "]", "<<<<15>>>>");
+    }
+
+    @Test
+    void aGuardHasNoValueWithTooManyArguments() throws IOException, InterruptedException {
+        assertThat(check("""
+                Init == x = 0 /\\ y = 0
+                Next == [a, b \\in Nat |-> a < b][x, 1, 2] /\\ UNCHANGED <<x, y>>
+                Inv == x = 0
+                """, SAFETY)).isInstanceOf(CheckResult.SpecError.class);
     }
 
     @Test
     void aChainOfExceptsUnderAPrimeTakesLinearTime() throws IOException, InterruptedException {
         assertStep("""
                 RECURSIVE Raised(_)
-                Raised(n) == IF n = 0 THEN <<x>> ELSE [Raised(n - 1) EXCEPT ![1] = @ + 1]
-                """, "y' = Raised(60)'", "<<61>>");
+                Raised(n) == IF n = 0 THEN <<<<x>>>> ELSE [Raised(n - 1) EXCEPT ![1] = [@ EXCEPT ![1] = @ + 1]]
+                """, "y' = Raised(60)'", "<<<<61>>>>");
     }
 
     @Test
