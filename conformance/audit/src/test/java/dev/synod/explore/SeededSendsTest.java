@@ -11,7 +11,7 @@ import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.PlantedSend;
 import dev.synod.runtime.simulation.Simulation;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.TraceReader;
 import java.io.ByteArrayInputStream;
@@ -57,7 +57,7 @@ class SeededSendsTest {
         AlgorithmProvider<?, ?> algorithm = Algorithms.all().stream()
                 .filter(one -> one.name().equals(nameOrNetwork) || one.network().name().equals(nameOrNetwork))
                 .findFirst().orElseThrow();
-        LoggedEvent first = LoggedTrace.read(run(algorithm)).events().stream().filter(event -> !event.sent().isEmpty())
+        TraceEvent first = LoggedTrace.read(run(algorithm)).events().stream().filter(event -> !event.sent().isEmpty())
                 .findFirst().orElseThrow();
         Value type = Objects.requireNonNull(((Value.Rec) first.sent().get(0).message()).fields().get("type"));
         try (Replayer replayer = Replayer.of(SpecFolders.near(Path.of("")))) {

@@ -5,7 +5,6 @@ import dev.synod.replay.TraceFormats;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.SplitWriter;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
@@ -55,6 +54,12 @@ record SplitLogs(Replayer replayer, Path folder) {
             public TraceHeader header() {
                 return source.header().withoutMessages();
             }
+
+            @Override
+            public TraceEvent next() {
+                TraceEvent event = source.next();
+                return event == null ? null : event.withoutMessages();
+            }
         }) {
             return replayer.replay(unchecked);
         }
@@ -69,9 +74,9 @@ record SplitLogs(Replayer replayer, Path folder) {
     ReplayResult merged(byte[] trace, UnaryOperator<TraceEvent> change) throws IOException {
         Path logs = Files.createTempDirectory(folder, "logs");
         try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(trace), "trace");
-                SplitWriter writer = new SplitWriter(logs, reader.loggedHeader())) {
-            for (LoggedEvent event = reader.nextLogged(); event != null; event = reader.nextLogged()) {
-                writer.write(event.withPlain(change.apply(event.plain())));
+                SplitWriter writer = new SplitWriter(logs, reader.header())) {
+            for (TraceEvent event = reader.next(); event != null; event = reader.next()) {
+                writer.write(event.logsMessages() ? change.apply(event).withSent(event.sent()) : change.apply(event));
             }
             writer.finish();
         }

@@ -23,7 +23,7 @@ import dev.synod.spec.source.ForeignFiles;
 import dev.synod.spec.source.SharedModules;
 import dev.synod.spec.text.UnusableInputException;
 import dev.synod.spec.text.Words;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceWriter;
 import dev.synod.trace.reader.MappedName;
 import dev.synod.trace.reader.TraceSource;
@@ -146,7 +146,7 @@ final class ConvertCommand implements Callable<Integer> {
         requireGenerated(config, "INIT Trace_Init");
         LoggedTrace whole = LoggedTrace.read(source);
         TlaModule written = TlaConverter.of(specification, library.library(), reading.configuration()).withLimits(limits.limits())
-                .convertWithMessages(file.substring(0, file.length() - 4), List.of(whole));
+                .convert(file.substring(0, file.length() - 4), List.of(whole));
         List<Path> modules = new ArrayList<>(List.of(specification.toAbsolutePath().getParent()));
         modules.addAll(SharedModules.library(specification, library.library()));
         // Stock TLC would run them.
@@ -215,8 +215,8 @@ final class ConvertCommand implements Callable<Integer> {
         long events;
         String missing;
         try (OutputFile file = OutputFile.open(out)) {
-            TraceWriter writer = new TraceWriter(file.stream(), source.loggedHeader());
-            for (LoggedEvent event = source.nextLogged(); event != null; event = source.nextLogged()) {
+            TraceWriter writer = new TraceWriter(file.stream(), source.header());
+            for (TraceEvent event = source.next(); event != null; event = source.next()) {
                 writer.write(event);
             }
             // Whoever replays the trace knows nothing of the lines that the mapping skipped.

@@ -7,8 +7,8 @@ import dev.synod.spec.Formula.RecordValue;
 import dev.synod.spec.Formula.Text;
 import dev.synod.spec.Module;
 import dev.synod.spec.Unit;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.SentMessage;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
@@ -106,7 +106,7 @@ final class ModuleSources {
 
     /** Returns the values of the placeholders in a module's templates, without those for names. */
     Map<String, String> values() {
-        TraceHeader header = tour.header().plain();
+        TraceHeader header = tour.header();
         Map<String, String> values = new LinkedHashMap<>();
         values.put("constants", parameters(header.constants().keySet()));
         values.put("description", description(header));
@@ -159,9 +159,9 @@ final class ModuleSources {
     }
 
     private String behaviours() {
-        String constants = tour.header().plain().constants().values().stream().map(this::java).collect(Collectors.joining(", "));
+        String constants = tour.header().constants().values().stream().map(this::java).collect(Collectors.joining(", "));
         String begin = " = new " + type + "(recorder.tracer(" + type + ".of(" + constants + ")"
-                + tour.header().plain().initial().entrySet().stream().map(variable -> "\n                .initially(" + quoted(variable.getKey()) + ", "
+                + tour.header().initial().entrySet().stream().map(variable -> "\n                .initially(" + quoted(variable.getKey()) + ", "
                         + java(variable.getValue()) + ")").collect(Collectors.joining()) + "));\n";
         String first = "        " + type + " trace" + begin;
         String next = "\n        trace" + begin;
@@ -222,7 +222,7 @@ final class ModuleSources {
                 .flatMap(event -> arguments.stream().filter(argument -> tour.nodes().contains(event.args().get(argument))).findFirst());
     }
 
-    private String event(LoggedEvent event) {
+    private String event(TraceEvent event) {
         List<String> arguments = tour.actions().get(event.action());
         List<String> given = arguments.stream().map(argument -> java(event.args().get(argument))).collect(Collectors.toCollection(ArrayList::new));
         if (node(event.action(), arguments).isEmpty()) {
@@ -240,7 +240,7 @@ final class ModuleSources {
 
     /** Returns a value as a Java expression. The null constant is null only outside of collections, which do not allow it. */
     private String java(Value value) {
-        if (value == null || value == Value.NULL || value.equals(new Value.Model(String.valueOf(tour.header().plain().nullConstant())))) {
+        if (value == null || value == Value.NULL || value.equals(new Value.Model(String.valueOf(tour.header().nullConstant())))) {
             return "null";
         } else if (value instanceof Value.Str text) {
             return quoted(text.value());

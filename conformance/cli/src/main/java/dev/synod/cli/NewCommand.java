@@ -9,7 +9,7 @@ import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.spec.text.UnusableInputException;
 import dev.synod.spec.text.Words;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -158,7 +158,7 @@ final class NewCommand implements Callable<Integer> {
             OutputFile.writeString(folder.resolve(trace), tour.behaviour());
         }
         Path traces = Files.createDirectories(folder.resolve("traces"));
-        for (List<LoggedEvent> behaviour : tour.behaviours()) {
+        for (List<TraceEvent> behaviour : tour.behaviours()) {
             OutputFile.write(traces.resolve("example-" + (tour.behaviours().indexOf(behaviour) + 1) + ".ndjson"), file -> {
                 try (TraceWriter writer = new TraceWriter(file, tour.header())) {
                     behaviour.forEach(writer::write);

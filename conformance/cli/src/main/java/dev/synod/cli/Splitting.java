@@ -28,8 +28,8 @@ final class Splitting {
         try {
             temporary = Files.createTempDirectory(Files.createDirectories(folder), ".synod-");
             SimulationResult<S> result;
-            try (SplitWriter writer = new SplitWriter(temporary, TraceSink.withNetworks(simulation.ensemble(), simulation.header()))) {
-                result = simulation.record(TraceSink.withMessages(simulation.ensemble(), writer::write));
+            try (SplitWriter writer = new SplitWriter(temporary, simulation.header())) {
+                result = simulation.record(new TraceSink(simulation.ensemble(), writer::write));
                 writer.finish(result.traceEnding());
             } catch (UncheckedIOException e) {
                 throw e.getCause();

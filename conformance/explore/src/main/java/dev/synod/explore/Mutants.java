@@ -146,11 +146,16 @@ public final class Mutants {
         }
         ReplayResult unchecked;
         TraceReader reader = TraceReader.of(new ByteArrayInputStream(failure.trace()), failure.result().trace());
-        // A plain forwarding trace leaves the messages out.
         try (TraceSource trace = new ForwardingTrace(reader) {
             @Override
             public TraceHeader header() {
                 return source.header().withoutMessages();
+            }
+
+            @Override
+            public TraceEvent next() {
+                TraceEvent event = source.next();
+                return event == null ? null : event.withoutMessages();
             }
         }) {
             unchecked = replayer.replay(trace);

@@ -1,10 +1,9 @@
 package dev.synod.replay;
 
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
-import dev.synod.trace.reader.ForwardingLoggedTrace;
+import dev.synod.trace.reader.ForwardingTrace;
 import dev.synod.trace.reader.TraceSource;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Leaves out the fields that an ALIAS has added to the states of TLC's counterexample. */
 @NullMarked
-final class AliasedStates extends ForwardingLoggedTrace {
+final class AliasedStates extends ForwardingTrace {
     private final List<String> variables;
 
     private AliasedStates(TraceSource source, List<String> variables) {
@@ -33,15 +32,15 @@ final class AliasedStates extends ForwardingLoggedTrace {
     }
 
     @Override
-    public LoggedHeader loggedHeader() {
+    public TraceHeader header() {
         TraceHeader header = source.header();
         List<String> shared = header.shared().stream().filter(variables::contains).toList();
-        return source.loggedHeader().withPlain(header.withInitial(kept(header.initial())).withShared(shared));
+        return header.withInitial(kept(header.initial())).withShared(shared);
     }
 
     @Override
-    public @Nullable LoggedEvent nextLogged() {
-        LoggedEvent event = source.nextLogged();
+    public @Nullable TraceEvent next() {
+        TraceEvent event = source.next();
         return event == null ? null : event.withState(kept(event.state()));
     }
 

@@ -4,7 +4,7 @@ import dev.synod.replay.result.KnownDivergences;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.TraceSource;
 import java.time.Duration;
@@ -42,7 +42,7 @@ final class AllBehaviours {
         this.watchdog = watchdog;
         reader = trace.events();
         opinion = trace.spec().opinion();
-        order = new LineOrder(trace.header().plain());
+        order = new LineOrder(trace.header());
         slow = new SlowGuards(trace.spec().engine().specification(), reader.name());
     }
 
@@ -53,7 +53,7 @@ final class AllBehaviours {
                 begin();
             }
             while (findings == null && (events == 0 || !pause.test(session))) {
-                take(reader.nextLogged());
+                take(reader.next());
             }
         } catch (TraceFormatException | SpecException e) {
             end(Findings.malformed(e, reader));
@@ -93,7 +93,7 @@ final class AllBehaviours {
         }
         if (opinion != null) {
             watchdog.start();
-            if (trace.header().plain().options().midRun() || ReplaySession.earlierRows(session) > 0) {
+            if (trace.header().options().midRun() || ReplaySession.earlierRows(session) > 0) {
                 opinion.explained(session.states());
             } else {
                 opinion.beginning(session.states());
@@ -103,16 +103,16 @@ final class AllBehaviours {
         listener.explained(0, session);
     }
 
-    private void take(@Nullable LoggedEvent event) {
+    private void take(@Nullable TraceEvent event) {
         watchdog.start();
         if (event == null) {
             end(session.ended(reader.ending(), events, reader.line()));
             return;
         }
         if (opinion != null) {
-            opinion.expect(event.plain());
+            opinion.expect(event);
         }
-        order.add(event.plain(), reader.line());
+        order.add(event, reader.line());
         Verdict against = session.accept(event, reader.line());
         if (against == null) {
             slow.announce(++events);
@@ -130,7 +130,7 @@ final class AllBehaviours {
             watchdog.start();
             Verdict finished = session.finish();
             watchdog.stop();
-            findings = new Findings(finished, events, met, true, finished == null && reader.nextLogged() != null);
+            findings = new Findings(finished, events, met, true, finished == null && reader.next() != null);
         }
     }
 
@@ -139,7 +139,7 @@ final class AllBehaviours {
         if (!(verdict instanceof Verdict.Diverged diverged)) {
             return false;
         }
-        List<KnownDivergences.Entry> allowed = new KnownEntries(known, trace.header().plain(), diverged.divergence(), session).allowing();
+        List<KnownDivergences.Entry> allowed = new KnownEntries(known, trace.header(), diverged.divergence(), session).allowing();
         allowed.forEach(entry -> met.add(new KnownDivergences.Met(entry, diverged.divergence())));
         return !allowed.isEmpty();
     }

@@ -1,9 +1,9 @@
 package dev.synod.replay;
 
 import dev.synod.spec.limit.TimedTask;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.TraceEnding;
-import dev.synod.trace.reader.ForwardingLoggedTrace;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.reader.ForwardingTrace;
 import dev.synod.trace.reader.TraceReader;
 import dev.synod.trace.reader.TraceSource;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * give them, so the result does not depend on how far the thread is ahead.
  */
 @NullMarked
-final class BackgroundReader extends ForwardingLoggedTrace {
+final class BackgroundReader extends ForwardingTrace {
     private static final long SMALLEST_FILE = 1 << 18;
     private static final int BATCHES = 4;
     /** A batch is what was parsed in this time, which bounds its memory whatever the size of the events. */
@@ -31,7 +31,7 @@ final class BackgroundReader extends ForwardingLoggedTrace {
     private static final int CLOCK_EVERY = 4;
 
     /** The result of one call of {@code next}, and what the trace told after it. The last has no event. */
-    private record Read(@Nullable LoggedEvent event, @Nullable Throwable failure, long line, @Nullable String gap, List<String> notes) {
+    private record Read(@Nullable TraceEvent event, @Nullable Throwable failure, long line, @Nullable String gap, List<String> notes) {
     }
 
     private final BlockingQueue<List<Read>> batches = new ArrayBlockingQueue<>(BATCHES);
@@ -58,13 +58,13 @@ final class BackgroundReader extends ForwardingLoggedTrace {
         }
     }
 
-    private Read told(@Nullable LoggedEvent event, @Nullable Throwable failure) {
+    private Read told(@Nullable TraceEvent event, @Nullable Throwable failure) {
         return new Read(event, failure, source.line(), source.gap(), source.notes());
     }
 
     private Read read() {
         try {
-            return told(source.nextLogged(), null);
+            return told(source.next(), null);
         } catch (RuntimeException | Error e) {
             return told(null, e);
         }
@@ -91,7 +91,7 @@ final class BackgroundReader extends ForwardingLoggedTrace {
     }
 
     @Override
-    public @Nullable LoggedEvent nextLogged() {
+    public @Nullable TraceEvent next() {
         if (!ended) {
             if (taken == batch.size()) {
                 batch = nextBatch();

@@ -2,12 +2,10 @@ package dev.synod.replay;
 
 import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.trace.EventDetails;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
-import dev.synod.trace.reader.ForwardingLoggedTrace;
+import dev.synod.trace.reader.ForwardingTrace;
 import dev.synod.trace.reader.TraceSource;
 import java.util.List;
 import java.util.Map;
@@ -19,20 +17,20 @@ import org.jspecify.annotations.Nullable;
  * before it is unknown, so it becomes a stuttering step. Where the reachable states can be listed, they check that step too.
  */
 @NullMarked
-final class EarlierRun extends ForwardingLoggedTrace {
+final class EarlierRun extends ForwardingTrace {
     private TraceHeader header;
-    private @Nullable LoggedEvent first;
+    private @Nullable TraceEvent first;
 
     private EarlierRun(TraceSource log, TraceHeader given, LoadedSpecification specification) {
         super(log);
         header = given;
-        LoggedEvent event = log.nextLogged();
+        TraceEvent event = log.next();
         first = event;
         if (event != null && givesWholeState(event, given, specification)) {
             header = given.withInitial(event.state());
             EventDetails stuttering = new EventDetails(List.of(), Map.of(), false, true, event.details().time())
                     .withInstance(event.details().instance());
-            first = LoggedEvent.of(new TraceEvent(event.n(), event.node(), event.clock(), null, null, event.state(), stuttering));
+            first = new TraceEvent(event.n(), event.node(), event.clock(), null, null, event.state(), stuttering).withSent(List.of());
         }
     }
 
@@ -42,7 +40,7 @@ final class EarlierRun extends ForwardingLoggedTrace {
         return lacksStart && !specification.canListReachable() ? new EarlierRun(log, header, specification) : log;
     }
 
-    private static boolean givesWholeState(LoggedEvent event, TraceHeader header, LoadedSpecification specification) {
+    private static boolean givesWholeState(TraceEvent event, TraceHeader header, LoadedSpecification specification) {
         boolean isStep = !event.details().optional() && (event.action() == null || specification.named(event.action()) != null);
         return isStep && header.observed().isEmpty() && event.state().keySet().equals(specification.variables().keySet())
                 && event.state().values().stream().allMatch(EarlierRun::isWhole);
@@ -54,14 +52,14 @@ final class EarlierRun extends ForwardingLoggedTrace {
     }
 
     @Override
-    public LoggedHeader loggedHeader() {
-        return source.loggedHeader().withPlain(header);
+    public TraceHeader header() {
+        return header;
     }
 
     @Override
-    public @Nullable LoggedEvent nextLogged() {
-        LoggedEvent event = first;
+    public @Nullable TraceEvent next() {
+        TraceEvent event = first;
         first = null;
-        return event != null ? event : source.nextLogged();
+        return event != null ? event : source.next();
     }
 }

@@ -6,7 +6,6 @@ import dev.synod.replay.messages.SendCheck;
 import dev.synod.replay.messages.SpecStep;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.specification.LoadedSpecification;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.SentMessage;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceNetwork;
@@ -43,7 +42,7 @@ final class ExampleSends {
 
     private SendCheck begun(List<TraceNetwork> some, State first) {
         SendCheck begun = new SendCheck(specification,
-                LoggedHeader.of(TraceHeader.of(specification.moduleName())).withNetworks(some));
+                TraceHeader.of(specification.moduleName()).withNetworks(some));
         begun.begin(first);
         return begun;
     }

@@ -63,7 +63,7 @@ record Findings(@Nullable Verdict against, long events, List<KnownDivergences.Me
         }
         warnings.addAll(MappingFindings.of(reader.notes(), verdict, () -> LogFiles.gaps(reader)));
         String besides = verdict instanceof Verdict.Diverged diverged
-                ? new KnownEntries(known, trace.header().plain(), diverged.divergence(), session).unlisted() : null;
+                ? new KnownEntries(known, trace.header(), diverged.divergence(), session).unlisted() : null;
         if (besides != null) {
             warnings.add(Finding.of(FindingKind.PARTLY_KNOWN_DIVERGENCE,
                     "that conjunct is a known divergence, but " + besides + " is false, too").atLine(line));
@@ -83,7 +83,7 @@ record Findings(@Nullable Verdict against, long events, List<KnownDivergences.Me
         }
         TypeHints.of(verdict, reader.names(), session).forEach(hint -> warnings.add(hint.atLine(line)));
         warnings.addAll(order.findings(verdict));
-        return spec.judged(new ReplayResult(reader.name(), trace.header().plain(), verdict, reader.complete(), events,
+        return spec.judged(new ReplayResult(reader.name(), trace.header(), verdict, reader.complete(), events,
                 session.coverage(), warnings, duration, session.places(), spec.engine().steps())
                 .with(ReplaySession.causes(session, verdict))
                 .leaving(session.unlogged().withGap(reader.gap()), reader.skipped()));
@@ -91,7 +91,7 @@ record Findings(@Nullable Verdict against, long events, List<KnownDivergences.Me
 
     /** Reads the history itself, because a session counts steps by the names in the specification, which may be the user's. */
     private static boolean hasSuccess(TraceSource history) {
-        return Stream.generate(history::nextLogged).takeWhile(Objects::nonNull).anyMatch(event -> "Return".equals(event.action()));
+        return Stream.generate(history::next).takeWhile(Objects::nonNull).anyMatch(event -> "Return".equals(event.action()));
     }
 
     private Verdict accepted() {

@@ -23,7 +23,7 @@ import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.trace.Fields;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.TraceSource;
@@ -49,7 +49,7 @@ final class HistoryReplay {
     private final TraceSource reader;
     private final ReplayLimits limits;
     private final String initial;
-    private final List<LoggedEvent> events = new ArrayList<>();
+    private final List<TraceEvent> events = new ArrayList<>();
     /** The last event of each call, with its line. */
     private final List<Call> calls = new ArrayList<>();
     private final List<History.Interval> intervals = new ArrayList<>();
@@ -60,7 +60,7 @@ final class HistoryReplay {
 
     private record Explained(Verdict verdict, VerdictDetail.@Nullable FailedHistory calls) {}
 
-    private record Call(LoggedEvent event, long line) {
+    private record Call(TraceEvent event, long line) {
         private Map<String, Value> arguments() {
             return Objects.requireNonNull(event.args());
         }
@@ -97,10 +97,10 @@ final class HistoryReplay {
      */
     static Optional<ReplayResult> of(MappedTrace trace, ReplaySettings settings, Runnable nextKey) {
         SpecConfiguration configuration = settings.configuration;
-        if (!trace.header().plain().source().containsKey("partition") || !settings.known.equals(KnownDivergences.NONE)
+        if (!trace.header().source().containsKey("partition") || !settings.known.equals(KnownDivergences.NONE)
                 || !configuration.isPlain()
                 || !Set.of("Initial").containsAll(configuration.constants().keySet()) || !new SpecFolders(List.of())
-                        .find(trace.header().plain().spec()).equals(Optional.of(trace.spec().engine().specification().module()))) {
+                        .find(trace.header().spec()).equals(Optional.of(trace.spec().engine().specification().module()))) {
             return Optional.empty();
         }
         boolean needsSteps = settings.needsAllBehaviours() || settings.examination.opinion() || settings.examination.second() != null;
@@ -110,7 +110,7 @@ final class HistoryReplay {
 
     private void read() {
         Map<String, Integer> open = new HashMap<>();
-        for (LoggedEvent event = reader.nextLogged(); event != null; event = reader.nextLogged()) {
+        for (TraceEvent event = reader.next(); event != null; event = reader.next()) {
             events.add(event);
             if ("Return".equals(event.action())) {
                 int call = Objects.requireNonNull(open.remove(event.node()));
@@ -147,7 +147,7 @@ final class HistoryReplay {
             warnings.add(Findings.CUT_SHORT);
         }
         Explained outcome = failure == null ? new Explained(new Verdict.Ok(), null) : explain(failure);
-        return new ReplayResult(reader.name(), trace.header().plain(), outcome.verdict(),
+        return new ReplayResult(reader.name(), trace.header(), outcome.verdict(),
                 failure == null && reader.complete(),
                 explained, actions, warnings, Duration.ofNanos(System.nanoTime() - start), null, trace.spec().engine().steps())
                 .with(outcome.calls()).leaving(Unlogged.NOTHING, reader.skipped());
@@ -215,7 +215,7 @@ final class HistoryReplay {
         LoadedSpecification specification = trace.spec().engine().specification();
         Attempt attempt = new Attempt("Return", Fields.of(call.event().args(), Value::toString), "p \\notin DOMAIN waiting[k]",
                 specification.location(Objects.requireNonNull(specification.definition("Return")).body()), reason, List.of(), List.of(), 0);
-        return new Explained(new Verdict.Diverged(new Divergence(call.event().plain(), call.line(), List.of(attempt), 1, 1,
+        return new Explained(new Verdict.Diverged(new Divergence(call.event(), call.line(), List.of(attempt), 1, 1,
                 value.map(known -> Map.of(object, known)).orElse(Map.of()), List.of(),
                 new Divergence.Enabled(List.of(), 0, List.of(), false))), new VerdictDetail.FailedHistory(timeline));
     }
@@ -230,6 +230,6 @@ final class HistoryReplay {
     /** A long string is shown by its end, where appended parts differ. */
     private String shown(String value) {
         String end = value.length() > SHOWN ? "..." + value.substring(value.length() - SHOWN) : value;
-        return trace.header().plain().constants().containsKey("Results") ? '"' + end + '"' : end;
+        return trace.header().constants().containsKey("Results") ? '"' + end + '"' : end;
     }
 }

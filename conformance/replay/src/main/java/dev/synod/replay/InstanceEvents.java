@@ -2,7 +2,6 @@ package dev.synod.replay;
 
 import dev.synod.trace.EventDetails;
 import dev.synod.trace.HeaderOptions;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.Printable;
 import dev.synod.trace.SentMessage;
 import dev.synod.trace.TraceEvent;
@@ -57,8 +56,8 @@ record InstanceEvents(String name, boolean byArgument) {
      *
      * @throws TraceFormatException if one cannot be a key
      */
-    Set<Value> keysIn(LoggedEvent event, String trace, long line) {
-        Value own = keyOf(event.plain());
+    Set<Value> keysIn(TraceEvent event, String trace, long line) {
+        Value own = keyOf(event);
         // Of other values two may be written in different ways and mean the same.
         if (byArgument && !(own instanceof Value.Str || own instanceof Value.Int)) {
             throw new TraceFormatException(trace, line, 0, own == null ? "an event without the argument " + name : name + " = " + own,
@@ -75,9 +74,9 @@ record InstanceEvents(String name, boolean byArgument) {
         return keys;
     }
 
-    Set<Value> keysIn(LoggedEvent event) {
+    Set<Value> keysIn(TraceEvent event) {
         Set<Value> keys = new LinkedHashSet<>(2);
-        keys.add(keyOf(event.plain()));
+        keys.add(keyOf(event));
         event.sent().forEach(sent -> keys.add(keyOf(sent)));
         keys.remove(null);
         return keys;
@@ -124,13 +123,13 @@ record InstanceEvents(String name, boolean byArgument) {
     }
 
     /** Returns whether an event is a step of all instances. A stuttering step that only sends messages with keys is none. */
-    boolean isShared(LoggedEvent event) {
+    boolean isShared(TraceEvent event) {
         boolean saysNothing = event.details().stutter() && event.state().isEmpty() && event.details().checks().isEmpty()
                 && event.details().bindings().isEmpty() && !hasKeylessMessage(event);
-        return keyOf(event.plain()) == null && !saysNothing;
+        return keyOf(event) == null && !saysNothing;
     }
 
-    boolean hasKeylessMessage(LoggedEvent event) {
+    boolean hasKeylessMessage(TraceEvent event) {
         return event.sent().stream().anyMatch(sent -> keyOf(sent) == null);
     }
 
@@ -140,20 +139,19 @@ record InstanceEvents(String name, boolean byArgument) {
      * @param key       null for an instance that no event has named yet
      * @param takesStep whether the step is the instance's, and not only some of its messages
      */
-    LoggedEvent seenBy(LoggedEvent event, @Nullable Value key, boolean takesStep) {
+    TraceEvent seenBy(TraceEvent event, @Nullable Value key, boolean takesStep) {
         if (byArgument) {
             return event;
         }
-        boolean isOwn = keyOf(event.plain()) != null;
+        boolean isOwn = keyOf(event) != null;
         boolean getsKeyless = takesStep && (isOwn || key == null || event.sent().stream().noneMatch(sent -> key.equals(keyOf(sent))));
-        TraceEvent step = event.plain();
-        EventDetails details = !takesStep ? new EventDetails(List.of(), Map.of(), false, true, step.details().time()) : step.details();
+        EventDetails details = !takesStep ? new EventDetails(List.of(), Map.of(), false, true, event.details().time()) : event.details();
         if (key != null && details.instance() == null) {
             details = details.withInstance(new EventDetails.Instance(key, Map.of(), false));
         }
-        Map<String, Value> args = !takesStep || step.args() == null ? null : withoutKey(step.args(), key);
-        LoggedEvent seen = event.withPlain(new TraceEvent(step.n(), step.node(), step.clock(), takesStep ? step.action() : null, args,
-                takesStep ? withoutKey(step.state(), key) : Map.of(), details));
+        Map<String, Value> args = !takesStep || event.args() == null ? null : withoutKey(event.args(), key);
+        TraceEvent seen = new TraceEvent(event.n(), event.node(), event.clock(), takesStep ? event.action() : null, args,
+                takesStep ? withoutKey(event.state(), key) : Map.of(), details, event.sends());
         return event.sent().isEmpty() ? seen
                 : seen.withSent(messages(event.sent(), key, getsKeyless)).withFailed(messages(event.failed(), key, getsKeyless));
     }

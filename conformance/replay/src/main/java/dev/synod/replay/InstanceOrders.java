@@ -1,7 +1,7 @@
 package dev.synod.replay;
 
 import dev.synod.trace.EventDetails;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.reader.CausalMerge;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -43,7 +43,7 @@ final class InstanceOrders {
         long[] cut = new long[merge.size()];
         for (int log = 0; instances != null && log < cut.length; log++) {
             EventDetails.Time before = null;
-            for (LoggedEvent event = merge.loggedEvent(log, 0); event != null; event = merge.loggedEvent(log, ++cut[log])) {
+            for (TraceEvent event = merge.event(log, 0); event != null; event = merge.event(log, ++cut[log])) {
                 EventDetails.Time time = event.details().time();
                 if (time == null || event.clock() != null || before != null && !before.isBefore(time, merge.header().options().skew())
                         || instances.isShared(event) || instances.keysIn(event).size() > 1) {

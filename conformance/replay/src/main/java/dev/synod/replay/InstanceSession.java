@@ -7,9 +7,9 @@ import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
 import dev.synod.spec.finding.Finding;
 import dev.synod.trace.EventDetails;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -117,8 +117,8 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
      * @param coming all events of the trace, or none where they are not known
      * @throws SpecException if the trace or the specification cannot be divided
      */
-    static SpecSession of(SpecSession whole, SpecEngine engine, InstanceSetup.Engines specs, String trace, LoggedHeader header,
-            List<LoggedEvent> coming, boolean isMerged) {
+    static SpecSession of(SpecSession whole, SpecEngine engine, InstanceSetup.Engines specs, String trace, TraceHeader header,
+            List<TraceEvent> coming, boolean isMerged) {
         InstanceSetup setup = InstanceSetup.of(whole, engine, specs, trace, header, coming, isMerged);
         return setup == null ? whole : new InstanceSession(setup);
     }
@@ -139,18 +139,18 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
     // -- events ------------------------------------------------------------------------------------------------------
 
     @Override
-    public @Nullable Verdict accept(LoggedEvent event, long line) {
+    public @Nullable Verdict accept(TraceEvent event, long line) {
         return new Attempt(event, line, true).verdict();
     }
 
     @Override
-    public @Nullable Verdict advance(LoggedEvent event, long line) {
+    public @Nullable Verdict advance(TraceEvent event, long line) {
         return new Attempt(event, line, false).verdict();
     }
 
     /** Takes one event in all its instances. Nothing changes unless each of them explains it. */
     private final class Attempt {
-        private final LoggedEvent event;
+        private final TraceEvent event;
         private final long line;
         private final boolean explain;
         private final @Nullable Value own;
@@ -163,11 +163,11 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
         private boolean areKeylessChecked;
         private boolean inheritsUnused;
 
-        Attempt(LoggedEvent event, long line, boolean explain) {
+        Attempt(TraceEvent event, long line, boolean explain) {
             this.event = event;
             this.line = line;
             this.explain = explain;
-            own = events.keyOf(event.plain());
+            own = events.keyOf(event);
             isShared = events.isShared(event);
         }
 
@@ -202,7 +202,7 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
         private @Nullable Verdict takeIn(Value key, boolean isNamed) {
             Instance instance = live.get(key);
             if (instance == null && ended.has(key)) {
-                return new Verdict.Unknown("event " + event.n() + " (" + event.plain().describe() + ") comes after the last step "
+                return new Verdict.Unknown("event " + event.n() + " (" + event.describe() + ") comes after the last step "
                         + "in instance " + key + ". End an instance only when no step or message can follow, and use no key twice",
                         List.of());
             } else if (instance == null) {
@@ -212,8 +212,8 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
                     return against != null ? against : retaken(instance, key, explain);
                 }
                 after.put(key, instance);
-            } else if (key.equals(own) && instance.at() != null && !InstanceConstants.given(event.plain()).isEmpty()
-                    && !instance.start().constants().agreeWith(event.plain(), setup.header)) {
+            } else if (key.equals(own) && instance.at() != null && !InstanceConstants.given(event).isEmpty()
+                    && !instance.start().constants().agreeWith(event, setup.header)) {
                 throw new TraceFormatException(setup.trace, line, 0, "other constants for the instance " + key + ", which has begun",
                         "those of its first step", "Give an instance its constants before any other step or message of it");
             }
@@ -244,7 +244,7 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
             }
             InstanceEvents.requireOneType(key, other -> live.get(other) != null || ended.has(other) || other.equals(own), setup.trace,
                     line);
-            InstanceConstants constants = key.equals(own) ? InstanceConstants.of(event.plain(), setup.header) : InstanceConstants.NONE;
+            InstanceConstants constants = key.equals(own) ? InstanceConstants.of(event, setup.header) : InstanceConstants.NONE;
             inheritsUnused |= constants.values().isEmpty();
             return unused(constants);
         }
@@ -278,7 +278,7 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
             boolean isOnlyJudge = !isChecked || !areKeylessChecked && events.hasKeylessMessage(event);
             Instance next = before.stopped() != null ? before : afterShared(before, step);
             if (isOnlyJudge && before.stopped() != null) {
-                return new Verdict.Unknown("no instance can take event " + event.n() + " (" + event.plain().describe() + "): one that "
+                return new Verdict.Unknown("no instance can take event " + event.n() + " (" + event.describe() + "): one that "
                         + "begins here cannot take event " + before.stopped().event().n() + ". Log the step with its instance", List.of());
             } else if (isOnlyJudge && next.stopped() != null) {
                 return retaken(next, null, explain);
@@ -307,7 +307,7 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
         return lastUsed;
     }
 
-    private @Nullable Verdict take(Instance instance, LoggedEvent event, LoggedEvent seen, String from, long line, boolean explain) {
+    private @Nullable Verdict take(Instance instance, TraceEvent event, TraceEvent seen, String from, long line, boolean explain) {
         ReplaySession session = resumed(instance);
         session.drainCounts((action, count) -> { });
         ReplaySession.reading(from, session);
@@ -324,7 +324,7 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
     }
 
     /** Returns an instance at the place where its session stands. */
-    private Instance kept(Instance instance, LoggedEvent event) {
+    private Instance kept(Instance instance, TraceEvent event) {
         return new Instance(instance.start(), instance.start().session().snapshot(live.size() <= FEW_INSTANCES || event.n() <= FEW_EVENTS),
                 null);
     }
@@ -374,7 +374,7 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
     private Instance part(Value key) {
         InstanceSetup.Start start = setup.start(InstanceConstants.NONE);
         Instance part = new Instance(start, start.session().part(Objects.requireNonNull(start.initial()), events.name(), key), null);
-        List<LoggedEvent> coming = setup.coming.remove(key);
+        List<TraceEvent> coming = setup.coming.remove(key);
         if (coming == null) {
             return part;
         }
@@ -394,7 +394,7 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
         return !hasLostOrders || verdict == null || verdict.exitCode() != 1 ? verdict : new Verdict.Unknown(LOST_ORDERS, List.of());
     }
 
-    private void endIfLast(LoggedEvent event, long line) {
+    private void endIfLast(TraceEvent event, long line) {
         EventDetails.Instance mark = event.details().instance();
         if (mark == null || !mark.last() || event.details().optional() || setup.isMerged) {
             return;
@@ -418,13 +418,13 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
     }
 
     @Override
-    public boolean adopt(LoggedEvent event, long line) {
+    public boolean adopt(TraceEvent event, long line) {
         Value key = rejecting;
         Instance instance = key == null ? null : live.get(key);
-        if (key == null || !key.equals(events.keyOf(event.plain())) || events.byArgument()) {
+        if (key == null || !key.equals(events.keyOf(event)) || events.byArgument()) {
             return false;
         }
-        instance = instance != null ? instance : unused(InstanceConstants.of(event.plain(), setup.header));
+        instance = instance != null ? instance : unused(InstanceConstants.of(event, setup.header));
         if (instance.at() == null || instance.stopped() != null || !resumed(instance).adopt(events.seenBy(event, key, true), line)) {
             return false;
         }
@@ -435,7 +435,7 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
 
     /** Searches each instance for one behaviour, and reports the earliest divergence. An undecided one is left to {@link #accept}. */
     @Override
-    public Witness findWitness(List<LoggedEvent> all, long[] lines, boolean brief) {
+    public Witness findWitness(List<TraceEvent> all, long[] lines, boolean brief) {
         Map<Value, List<Integer>> positions = InstanceView.positions(events, all, lines, setup.trace);
         if (positions == null) {
             return new Witness(0, new Verdict.Unknown("no single behaviour is looked for in instances of this kind", List.of()));
@@ -446,7 +446,7 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
             Value key = entry.getKey();
             long end = earliest.events();
             List<Integer> own = entry.getValue().stream().filter(i -> i < end).toList();
-            InstanceConstants constants = InstanceConstants.of(all.get(entry.getValue().get(0)).plain(), setup.header);
+            InstanceConstants constants = InstanceConstants.of(all.get(entry.getValue().get(0)), setup.header);
             Instance instance = events.byArgument() ? part(key) : unused(constants);
             Witness found = instance.at() == null ? new Witness(0, instance.start().against())
                     : witness(key, instance, own, all, lines, brief);
@@ -461,9 +461,9 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
         return earliest.verdict() != null || open == null ? earliest : open;
     }
 
-    private Witness witness(Value key, Instance instance, List<Integer> own, List<LoggedEvent> all, long[] lines, boolean brief) {
-        List<LoggedEvent> seen = own.stream().map(all::get)
-                .map(event -> events.seenBy(event, key, events.isShared(event) || key.equals(events.keyOf(event.plain())))).toList();
+    private Witness witness(Value key, Instance instance, List<Integer> own, List<TraceEvent> all, long[] lines, boolean brief) {
+        List<TraceEvent> seen = own.stream().map(all::get)
+                .map(event -> events.seenBy(event, key, events.isShared(event) || key.equals(events.keyOf(event)))).toList();
         resumed(instance).drainCounts((action, count) -> { });
         Witness found = lastUsed.findWitness(seen, own.stream().mapToLong(i -> lines[i]).toArray(), brief);
         lastUsed.drainCounts(this::count);
@@ -534,8 +534,8 @@ final class InstanceSession implements SpecSession, DividedSession, UncheckedMes
     }
 
     @Override
-    public boolean admits(LoggedEvent event) {
-        Value own = events.keyOf(event.plain());
+    public boolean admits(TraceEvent event) {
+        Value own = events.keyOf(event);
         return unfinished.keySet().stream().filter(key -> own == null || own.equals(key))
                 .allMatch(key -> resumed(Objects.requireNonNull(live.get(key))).admits(event));
     }

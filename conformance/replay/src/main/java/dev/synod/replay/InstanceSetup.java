@@ -3,8 +3,7 @@ package dev.synod.replay;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
 import dev.synod.trace.HeaderOptions;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.syntax.Row;
@@ -37,8 +36,7 @@ final class InstanceSetup {
     /** Whether the events come in several orders. No instance is freed then, since another log may still have a step of it. */
     final boolean isMerged;
     /** All events of each part of a partitioned trace; none where they are not known. */
-    final Map<Value, List<LoggedEvent>> coming = new HashMap<>();
-    private final LoggedHeader logged;
+    final Map<Value, List<TraceEvent>> coming = new HashMap<>();
     private final ReplaySettings settings;
     private final Function<TraceHeader, SpecEngine> engines;
     private final Map<InstanceConstants, Start> starts = new LinkedHashMap<>(8, 0.75f, true);
@@ -76,16 +74,15 @@ final class InstanceSetup {
     }
 
     private InstanceSetup(InstanceEvents events, ReplaySession usual, ReplaySettings settings, Function<TraceHeader, SpecEngine> engines,
-            String trace, LoggedHeader header, boolean isMerged) {
+            String trace, TraceHeader header, boolean isMerged) {
         this.events = events;
         this.usual = usual;
         this.settings = settings;
         this.engines = engines;
         this.trace = trace;
-        this.logged = header;
-        this.header = header.plain();
+        this.header = header;
         this.isMerged = isMerged;
-        keyless = new KeylessSteps(usual.specification(), this.header, events);
+        keyless = new KeylessSteps(usual.specification(), header, events);
     }
 
     /**
@@ -95,9 +92,8 @@ final class InstanceSetup {
      * @param coming all events of the trace, or none where they are not known
      * @throws SpecException if the trace or the specification cannot be divided
      */
-    static @Nullable InstanceSetup of(SpecSession whole, SpecEngine engine, Engines specs, String trace, LoggedHeader logged,
-            List<LoggedEvent> coming, boolean isMerged) {
-        TraceHeader header = logged.plain();
+    static @Nullable InstanceSetup of(SpecSession whole, SpecEngine engine, Engines specs, String trace, TraceHeader header,
+            List<TraceEvent> coming, boolean isMerged) {
         String by = isMerged ? null : specs.settings().partition(header);
         InstanceEvents events = InstanceEvents.of(header, by);
         if (events == null) {
@@ -108,10 +104,10 @@ final class InstanceSetup {
         } else if (!Row.variables(header).isEmpty()) {
             throw SpecException.inHeader(origin -> origin + " has both rows and instances. Log a row's key as its instance, or use rows");
         }
-        InstanceSetup setup = new InstanceSetup(events, (ReplaySession) whole, specs.settings(), specs.ofInstance(), trace, logged,
+        InstanceSetup setup = new InstanceSetup(events, (ReplaySession) whole, specs.settings(), specs.ofInstance(), trace, header,
                 isMerged);
-        for (LoggedEvent event : coming) {
-            setup.coming.computeIfAbsent(events.keyOf(event.plain()), key -> new ArrayList<>()).add(event);
+        for (TraceEvent event : coming) {
+            setup.coming.computeIfAbsent(events.keyOf(event), key -> new ArrayList<>()).add(event);
         }
         return setup;
     }
@@ -159,8 +155,8 @@ final class InstanceSetup {
                 return new Start(constants, usual, null, new Verdict.Unknown("the second evaluator cannot judge an instance with "
                         + "constants of its own. Validate the trace without --second-opinion", List.of()));
             }
-            LoggedHeader own = logged.changed(constants::in);
-            session = (ReplaySession) engines.apply(own.plain()).open(trace, own);
+            TraceHeader own = constants.in(header);
+            session = (ReplaySession) engines.apply(own).open(trace, own);
         }
         Verdict against = session.begin();
         return new Start(constants, session, against == null ? session.snapshot(true) : null, against);

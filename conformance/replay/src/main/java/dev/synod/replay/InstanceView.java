@@ -6,9 +6,8 @@ import dev.synod.replay.source.SpecException;
 import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  * @param whole the header of the trace
  */
 @NullMarked
-record InstanceView(InstanceEvents division, @Nullable Value key, InstanceConstants constants, LoggedHeader whole) {
+record InstanceView(InstanceEvents division, @Nullable Value key, InstanceConstants constants, TraceHeader whole) {
     /**
      * Returns the view of the instance that is asked for, or else of the one that fails, or else of the first.
      *
      * @param wanted the text of a key
      * @throws SpecException if no instance has it
      */
-    static InstanceView of(InstanceEvents division, LoggedHeader header, List<LoggedEvent> events, Verdict verdict,
+    static InstanceView of(InstanceEvents division, TraceHeader header, List<TraceEvent> events, Verdict verdict,
             @Nullable String wanted) {
         TraceEvent failing = InstanceVerdicts.failingEvent(verdict);
         Value key = wanted != null || failing == null ? null : division.keyOf(failing);
@@ -46,32 +45,32 @@ record InstanceView(InstanceEvents division, @Nullable Value key, InstanceConsta
             throw new SpecException("the trace has no instance " + wanted + ". Name the key of one of its steps");
         }
         Value shown = key;
-        InstanceConstants constants = events.stream().filter(event -> shown != null && shown.equals(division.keyOf(event.plain())))
-                .findFirst().map(first -> InstanceConstants.of(first.plain(), header.plain())).orElse(InstanceConstants.NONE);
+        InstanceConstants constants = events.stream().filter(event -> shown != null && shown.equals(division.keyOf(event)))
+                .findFirst().map(first -> InstanceConstants.of(first, header)).orElse(InstanceConstants.NONE);
         return new InstanceView(division, key, constants, header);
     }
 
-    LoggedHeader header() {
-        return whole.changed(plain -> constants.in(plain).withOptions(plain.options().withInstances(null)));
+    TraceHeader header() {
+        return constants.in(whole).withOptions(whole.options().withInstances(null));
     }
 
     /** Returns what the instance sees of each event, with null where it sees nothing. The specification has the header's constants. */
-    List<@Nullable LoggedEvent> seen(LoadedSpecification specification, List<LoggedEvent> events, boolean mayEnd) {
-        KeylessSteps keyless = new KeylessSteps(specification, whole.plain(), division);
-        List<@Nullable LoggedEvent> all = new ArrayList<>();
+    List<@Nullable TraceEvent> seen(LoadedSpecification specification, List<TraceEvent> events, boolean mayEnd) {
+        KeylessSteps keyless = new KeylessSteps(specification, whole, division);
+        List<@Nullable TraceEvent> all = new ArrayList<>();
         boolean hasEnded = false;
-        for (LoggedEvent event : events) {
-            boolean isOwn = key != null && key.equals(division.keyOf(event.plain()));
+        for (TraceEvent event : events) {
+            boolean isOwn = key != null && key.equals(division.keyOf(event));
             boolean takesStep = isOwn || division.isShared(event) && !keyless.skips(constants, event);
             boolean sees = !hasEnded && (takesStep || division.keysIn(event).contains(key));
-            LoggedEvent seen = sees ? division.seenBy(event, key, takesStep) : null;
+            TraceEvent seen = sees ? division.seenBy(event, key, takesStep) : null;
             all.add(seen == null ? null : seen.withDetails(seen.details().withInstance(null)));
             hasEnded |= mayEnd && isOwn && isLast(event);
         }
         return all;
     }
 
-    private static boolean isLast(LoggedEvent event) {
+    private static boolean isLast(TraceEvent event) {
         return event.details().instance() != null && event.details().instance().last() && !event.details().optional();
     }
 
@@ -97,22 +96,22 @@ record InstanceView(InstanceEvents division, @Nullable Value key, InstanceConsta
      * Returns the positions of each key's events. It is null where these do not follow from the keys alone: if there is no key, if a step
      * follows an end, or if shared steps meet instances that end, have their own constants, or replace messages.
      */
-    static @Nullable Map<Value, List<Integer>> positions(InstanceEvents division, List<LoggedEvent> events, long[] lines, String trace) {
+    static @Nullable Map<Value, List<Integer>> positions(InstanceEvents division, List<TraceEvent> events, long[] lines, String trace) {
         Map<Value, List<Integer>> positions = new LinkedHashMap<>();
         List<Integer> shared = new ArrayList<>();
         Set<Value> ended = new HashSet<>();
         boolean isSpecial = false;
         for (int i = 0; i < events.size(); i++) {
-            LoggedEvent event = events.get(i);
+            TraceEvent event = events.get(i);
             Set<Value> keys = division.keysIn(event, trace, lines[i]);
             for (Value key : keys) {
                 if (!division.byArgument() && !positions.containsKey(key)) {
                     InstanceEvents.requireOneType(key, positions::containsKey, trace, lines[i]);
                 }
                 List<Integer> own = positions.computeIfAbsent(key, first -> new ArrayList<>(shared));
-                boolean repeatsConstants = !own.isEmpty() && !InstanceConstants.given(event.plain()).isEmpty()
-                        && !InstanceConstants.given(event.plain()).equals(InstanceConstants.given(events.get(own.get(0)).plain()));
-                if (ended.contains(key) || repeatsConstants || keys.size() > 1 && !InstanceConstants.given(event.plain()).isEmpty()) {
+                boolean repeatsConstants = !own.isEmpty() && !InstanceConstants.given(event).isEmpty()
+                        && !InstanceConstants.given(event).equals(InstanceConstants.given(events.get(own.get(0))));
+                if (ended.contains(key) || repeatsConstants || keys.size() > 1 && !InstanceConstants.given(event).isEmpty()) {
                     return null;
                 } else if (!division.isShared(event)) {
                     own.add(i);
@@ -124,9 +123,9 @@ record InstanceView(InstanceEvents division, @Nullable Value key, InstanceConsta
                 positions.values().forEach(own -> own.add(position));
                 isSpecial |= !keys.isEmpty() && division.hasKeylessMessage(event);
             } else if (isLast(event)) {
-                ended.add(division.keyOf(event.plain()));
+                ended.add(division.keyOf(event));
             }
-            isSpecial |= isLast(event) || !InstanceConstants.given(event.plain()).isEmpty();
+            isSpecial |= isLast(event) || !InstanceConstants.given(event).isEmpty();
         }
         return !shared.isEmpty() && (isSpecial || positions.isEmpty()) ? null : positions;
     }

@@ -8,7 +8,7 @@ import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Expr;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
@@ -78,7 +78,7 @@ final class KeylessSteps {
     }
 
     /** Returns whether an instance skips a step without a key. */
-    boolean skips(InstanceConstants constants, LoggedEvent step) {
+    boolean skips(InstanceConstants constants, TraceEvent step) {
         return decide(constants, step) == Decision.SKIP;
     }
 
@@ -88,13 +88,13 @@ final class KeylessSteps {
      *
      * @param instance stands before the step
      */
-    @Nullable Verdict missedChange(InstanceConstants constants, LoggedEvent skipped, ReplaySession instance) {
+    @Nullable Verdict missedChange(InstanceConstants constants, TraceEvent skipped, ReplaySession instance) {
         SharedValues values = new SharedValues(new Participants(constants, header)::looksLikeOutsider);
         for (String variable : header.shared()) {
             Value logged = skipped.state().get(variable);
             if (logged != null && instance.states().stream().map(state -> state.get(variable))
                     .noneMatch(known -> known != null && values.keeps(logged, known))) {
-                return new Verdict.Unknown("event " + skipped.n() + " (" + skipped.plain().describe() + ") concerns only those who take no "
+                return new Verdict.Unknown("event " + skipped.n() + " (" + skipped.describe() + ") concerns only those who take no "
                         + "part in this instance, but changes " + variable + ". Change it in an action without such an argument",
                         List.of());
             }
@@ -107,7 +107,7 @@ final class KeylessSteps {
      *
      * @param attempt lets the instance take the step
      */
-    @Nullable Verdict judge(InstanceConstants constants, LoggedEvent step, Supplier<@Nullable Verdict> attempt) {
+    @Nullable Verdict judge(InstanceConstants constants, TraceEvent step, Supplier<@Nullable Verdict> attempt) {
         Decision decision = division.isShared(step) ? decide(constants, step) : Decision.TAKE;
         if (decision == Decision.TAKE || decision == Decision.SKIP) {
             return attempt.get();
@@ -121,14 +121,14 @@ final class KeylessSteps {
         }
     }
 
-    private Verdict unknown(LoggedEvent step) {
+    private Verdict unknown(TraceEvent step) {
         String constants = String.join(" or ", Objects.requireNonNull(header.options().instances()).constants());
-        return new Verdict.Unknown("event " + step.n() + " (" + step.plain().describe() + ") has no key, and the specification does not "
+        return new Verdict.Unknown("event " + step.n() + " (" + step.describe() + ") has no key, and the specification does not "
                 + "show whether it concerns only those who take no part in this instance. Log an argument that the action takes from "
                 + constants + ", or log the step with its instance", List.of());
     }
 
-    private Decision decide(InstanceConstants constants, LoggedEvent step) {
+    private Decision decide(InstanceConstants constants, TraceEvent step) {
         if (constants.values().isEmpty()) {
             return Decision.TAKE;
         }
@@ -157,7 +157,7 @@ final class KeylessSteps {
     }
 
     /** Returns the decision if the step is of one disjunct; null if its arguments rule that disjunct out. */
-    private static @Nullable Decision decide(Participants participants, Disjunct disjunct, Map<String, Value> arguments, LoggedEvent step,
+    private static @Nullable Decision decide(Participants participants, Disjunct disjunct, Map<String, Value> arguments, TraceEvent step,
             Set<Role> ofNode) {
         Value node = Value.of(step.node());
         boolean isAtOutsider = participants.looksLikeOutsider(node);
@@ -197,7 +197,7 @@ final class KeylessSteps {
     }
 
     /** Returns the roles of a step's node as an index of the observed variables that the step logs. */
-    private Set<Role> rolesOfNode(Participants participants, LoggedEvent step) {
+    private Set<Role> rolesOfNode(Participants participants, TraceEvent step) {
         Set<Role> roles = EnumSet.noneOf(Role.class);
         for (String variable : header.observed()) {
             Expr domain = domains.get(variable);

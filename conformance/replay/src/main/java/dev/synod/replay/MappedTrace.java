@@ -2,8 +2,7 @@ package dev.synod.replay;
 
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.LogFiles;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
  * gives them.
  */
 @NullMarked
-record MappedTrace(TraceSource events, LoggedHeader header, SpecCache.Spec spec) {
+record MappedTrace(TraceSource events, TraceHeader header, SpecCache.Spec spec) {
     /**
      * Loads the specification of a trace, and maps the trace to it.
      *
@@ -41,7 +40,7 @@ record MappedTrace(TraceSource events, LoggedHeader header, SpecCache.Spec spec)
         engine.specification().readBy(LogFiles.mapping(given));
         LogFiles.expectActions(given, engine.specification().actionsAndHelpers());
         TraceSource typed = EarlierRun.of(UntypedStates.restored(plain, engine, header), header, engine.specification());
-        return new MappedTrace(typed, typed.loggedHeader().withPlain(typed.equals(plain) ? header : typed.header()), spec);
+        return new MappedTrace(typed, typed.equals(plain) ? header : typed.header(), spec);
     }
 
     /** Loads the specification of an ITF file, whose ASSUMEs may hold only if the variants among the constants are functions. */
@@ -63,7 +62,7 @@ record MappedTrace(TraceSource events, LoggedHeader header, SpecCache.Spec spec)
     }
 
     /** Returns all events if the trace is read ahead and is not too long; otherwise none. */
-    List<LoggedEvent> coming() {
+    List<TraceEvent> coming() {
         return events instanceof ReadAhead ahead ? ahead.coming() : List.of();
     }
 }

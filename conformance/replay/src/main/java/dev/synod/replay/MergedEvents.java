@@ -2,7 +2,6 @@ package dev.synod.replay;
 
 import dev.synod.replay.result.Cause;
 import dev.synod.replay.search.EventOrder;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.reader.CausalMerge;
 import java.util.ArrayList;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 /** All events of merged logs that can be ordered, in one of the orders that their clocks allow, for a depth-first search. */
 @NullMarked
 final class MergedEvents implements EventOrder {
-    final List<LoggedEvent> events = new ArrayList<>();
+    final List<TraceEvent> events = new ArrayList<>();
     final long[] lines;
     /** The cut after all of them. */
     final long[] end;
@@ -46,7 +45,7 @@ final class MergedEvents implements EventOrder {
             int log = enabled.get(0);
             indices.get(log).add(events.size());
             logs.add(log);
-            events.add(merge.loggedEvent(log, end[log]).withN(events.size() + 1));
+            events.add(merge.event(log, end[log]).withN(events.size() + 1));
             numbers.add(merge.line(log, end[log]++));
         }
         lines = numbers.build().toArray();
@@ -103,8 +102,8 @@ final class MergedEvents implements EventOrder {
         boolean followed = follows(origin);
         for (int log : merge.enabled(cut)) {
             int index = index(log, cut[log]);
-            LoggedEvent event = events.get(index).withN(furthest.size() + 1);
-            Cause.Origin at = new Cause.Origin(event.plain(), merge.name(log), lines[index]);
+            TraceEvent event = events.get(index).withN(furthest.size() + 1);
+            Cause.Origin at = new Cause.Origin(event, merge.name(log), lines[index]);
             stuck.stopped(log, cut, event, at, followed ? origin : null);
         }
     }
@@ -113,7 +112,7 @@ final class MergedEvents implements EventOrder {
     private boolean follows(SpecSession session) {
         long number = 0;
         for (int index : furthest) {
-            LoggedEvent event = events.get(index).withN(++number);
+            TraceEvent event = events.get(index).withN(++number);
             if (ReplaySession.reading(merge.name(logs.get(index)), session).advance(event, lines[index]) != null) {
                 return false;
             }

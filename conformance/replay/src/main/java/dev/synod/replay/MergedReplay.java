@@ -9,9 +9,9 @@ import dev.synod.replay.source.SpecException;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.text.Words;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.CausalMerge;
 import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.TraceSource;
@@ -66,7 +66,7 @@ final class MergedReplay {
     private static final int MAX_CHECKPOINTS = 32;
 
     /** Loads the specification that a header names. */
-    private final BiFunction<LoggedHeader, String, Loaded> specifications;
+    private final BiFunction<TraceHeader, String, Loaded> specifications;
     /** Who else judges the logs; null for nobody. */
     private SecondOpinion opinion;
     private final ReplayLimits limits;
@@ -77,7 +77,7 @@ final class MergedReplay {
     private List<Finding> notes = List.of();
     private Supplier<StepCounts> counts = () -> null;
     private Set<String> actions = Set.of();
-    private LoggedHeader header;
+    private TraceHeader header;
     private String logsName = "";
     /** Whether states are kept apart where a join would mix the orders of instances. */
     private boolean keepsOrdersApart;
@@ -122,9 +122,9 @@ final class MergedReplay {
      * @param header  the logs' header, with the constants that a configuration gives
      * @param opinion who else judges the logs; null for nobody
      */
-    record Loaded(LoggedHeader header, SpecEngine checker, SecondOpinion opinion, InstanceSetup.Engines engines) {}
+    record Loaded(TraceHeader header, SpecEngine checker, SecondOpinion opinion, InstanceSetup.Engines engines) {}
 
-    MergedReplay(BiFunction<LoggedHeader, String, Loaded> specifications, ReplayLimits limits, long maxSteps, boolean judges) {
+    MergedReplay(BiFunction<TraceHeader, String, Loaded> specifications, ReplayLimits limits, long maxSteps, boolean judges) {
         this.judges = judges;
         hasProperties = judges;
         this.specifications = specifications;
@@ -149,7 +149,7 @@ final class MergedReplay {
      * @param inAny      whether none would explain it behind other nodes' events either
      * @param inMessages whether only its messages are wrong. Then the other logs may be stuck because they wait for these
      */
-    private record Failure(long level, SpecSession session, LoggedEvent event, String log, long line,
+    private record Failure(long level, SpecSession session, TraceEvent event, String log, long line,
             TraceFormatException unfit, boolean inAny, boolean inMessages, Rejection place) {
         /** Returns whether this failure says more about the logs than another one. */
         boolean tellsMoreThan(Failure other) {
@@ -264,7 +264,7 @@ final class MergedReplay {
         Function<SpecException, String> headerError = error -> name + ": " + error.getMessage();
         try (CausalMerge merge = logs.get()) {
             headerError = error -> merge.headerError(error.messageFor(merge.headerOrigin()));
-            loaded = specifications.apply(merge.loggedHeader(), merge.headerOrigin());
+            loaded = specifications.apply(merge.header(), merge.headerOrigin());
             header = loaded.header();
             opinion = loaded.opinion();
             SpecEngine checker = loaded.checker();
@@ -601,7 +601,7 @@ final class MergedReplay {
     private boolean advance(CausalMerge merge, Reached at, int log, SpecSession session) {
         steps++;
         long position = at.cut()[log];
-        LoggedEvent event = merge.loggedEvent(log, position).withN(at.events() + 1);
+        TraceEvent event = merge.event(log, position).withN(at.events() + 1);
         long line = merge.line(log, position);
         if (!session.admits(event)) {
             return false;
@@ -622,7 +622,7 @@ final class MergedReplay {
             return true;
         }
         boolean rejected = unfit == null && !(verdict instanceof Verdict.Unknown);
-        stuck.stopped(log, at.cut(), event, new Cause.Origin(event.plain(), merge.name(log), line),
+        stuck.stopped(log, at.cut(), event, new Cause.Origin(event, merge.name(log), line),
                 rejected ? at.session() : null);
         if (verdict instanceof Verdict.Unknown unknown) {
             crowded |= session.hasTooManyStates();
@@ -708,7 +708,7 @@ final class MergedReplay {
                 warnings.add(Finding.of(FindingKind.INCOMPLETE_TRACE, "a log has no footer: the logs may be prefixes"));
             }
         }
-        ReplayResult result = new ReplayResult(name, header.plain(), verdict, complete, events, session.coverage(), warnings,
+        ReplayResult result = new ReplayResult(name, header, verdict, complete, events, session.coverage(), warnings,
                 Duration.ofNanos(System.nanoTime() - start), session.places(), counts.get());
         boolean isOneFile = IntStream.range(0, merge.size()).mapToObj(merge::name).anyMatch(name::equals);
         return result.named(name, isOneFile ? name : "").with(ReplaySession.causes(session, verdict))

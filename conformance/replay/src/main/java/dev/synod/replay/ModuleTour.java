@@ -20,8 +20,6 @@ import dev.synod.spec.manifest.ModuleScan;
 import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.spec.source.SharedModules;
 import dev.synod.spec.text.UnusableInputException;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
@@ -62,8 +60,8 @@ import java.util.stream.Stream;
  *                      nothing
  * @param behaviours    the steps of each; a second one has what can no longer happen in the first
  */
-public record ModuleTour(Path module, Path configuration, Specification spec, LoggedHeader header, Map<String, List<String>> actions,
-        Set<Value> nodes, List<String> unlogged, String behaviour, List<List<LoggedEvent>> behaviours) {
+public record ModuleTour(Path module, Path configuration, Specification spec, TraceHeader header, Map<String, List<String>> actions,
+        Set<Value> nodes, List<String> unlogged, String behaviour, List<List<TraceEvent>> behaviours) {
     private static final String EXTENSION = ".tla";
     /** The most states that are searched for the next new action. */
     private static final int MANY = 3_000;
@@ -103,7 +101,7 @@ public record ModuleTour(Path module, Path configuration, Specification spec, Lo
                         bounds,
                         constants.behaviour), ReplayLimits.DEFAULT, PropertyChoice.NONE, false);
                 return new Search(checker.stepper(header), checker.specification())
-                        .tour(new ModuleTour(module, chosen, spec, LoggedHeader.of(header), checker.outline().actions(), Set.of(),
+                        .tour(new ModuleTour(module, chosen, spec, header, checker.outline().actions(), Set.of(),
                                 List.of(), constants.lines(), List.of()));
             } catch (SpecException e) {
                 infinite = e;
@@ -114,7 +112,7 @@ public record ModuleTour(Path module, Path configuration, Specification spec, Lo
 
     /** Returns the actions that no behaviour takes. */
     public List<String> missed() {
-        Set<String> taken = behaviours.stream().flatMap(List::stream).map(LoggedEvent::action).collect(Collectors.toSet());
+        Set<String> taken = behaviours.stream().flatMap(List::stream).map(TraceEvent::action).collect(Collectors.toSet());
         return actions.keySet().stream().filter(action -> !taken.contains(action)).toList();
     }
 
@@ -374,7 +372,7 @@ public record ModuleTour(Path module, Path configuration, Specification spec, Lo
             List<String> shared = stepper.variables().stream()
                     .filter(variable -> !unlogged.contains(variable) && !observed.contains(variable)).toList();
             ExampleSends sends = new ExampleSends(specification, unlogged, values(stepper.initial().get(0)));
-            List<List<LoggedEvent>> events = new ArrayList<>();
+            List<List<TraceEvent>> events = new ArrayList<>();
             for (Change change : changes) {
                 if (change.number() == 1) {
                     events.add(new ArrayList<>());
@@ -384,14 +382,14 @@ public record ModuleTour(Path module, Path configuration, Specification spec, Lo
                 state.replaceAll((variable, value) -> observed.contains(variable) ? at(value, change.node()) : value);
                 TraceEvent event = new TraceEvent(change.number(), change.node(), null, change.step().action(),
                         change.step().arguments(), state);
-                events.get(events.size() - 1).add(LoggedEvent.of(event).withSent(
+                events.get(events.size() - 1).add(event.withSent(
                         sends.of(change.node(), change.step().action(), change.step().arguments(), change.before(), change.after())));
             }
             Map<String, Value> initial = values(stepper.initial().get(0));
             initial.keySet().removeAll(unlogged);
-            TraceHeader header = begun.header().plain().withObserved(observed).withShared(shared).withInitial(initial);
+            TraceHeader header = begun.header().withObserved(observed).withShared(shared).withInitial(initial);
             return new ModuleTour(begun.module(), begun.configuration(), begun.spec(),
-                    LoggedHeader.of(header).withNetworks(sends.networks()), begun.actions(), nodes, unlogged, begun.behaviour(), events);
+                    header.withNetworks(sends.networks()), begun.actions(), nodes, unlogged, begun.behaviour(), events);
         }
 
         /** The changes of a step: the values of all variables before it, and the new values of those that it changed. */

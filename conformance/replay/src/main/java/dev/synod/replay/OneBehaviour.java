@@ -4,7 +4,7 @@ import dev.synod.replay.result.KnownDivergences;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.TraceSource;
 import java.io.Closeable;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class OneBehaviour implements Closeable {
     @SuppressWarnings("ArrayRecordComponent")
-    private record Read(MappedTrace trace, List<LoggedEvent> coming, List<LoggedEvent> events, long[] lines, LineOrder order,
+    private record Read(MappedTrace trace, List<TraceEvent> coming, List<TraceEvent> events, long[] lines, LineOrder order,
             @Nullable Verdict malformed) {}
 
     private final Supplier<TraceSource> file;
@@ -77,16 +77,16 @@ final class OneBehaviour implements Closeable {
         opened = file.get();
         MappedTrace trace = MappedTrace.of(opened, specs, watchdog);
         TraceSource reader = trace.events();
-        List<LoggedEvent> coming = trace.coming();
-        List<LoggedEvent> events = new ArrayList<>();
+        List<TraceEvent> coming = trace.coming();
+        List<TraceEvent> events = new ArrayList<>();
         LongStream.Builder lines = LongStream.builder();
-        LineOrder order = new LineOrder(trace.header().plain());
+        LineOrder order = new LineOrder(trace.header());
         Verdict malformed = null;
         try {
-            for (LoggedEvent event = reader.nextLogged(); event != null; event = reader.nextLogged()) {
+            for (TraceEvent event = reader.next(); event != null; event = reader.next()) {
                 events.add(event);
                 lines.add(reader.line());
-                order.add(event.plain(), reader.line());
+                order.add(event, reader.line());
             }
         } catch (TraceFormatException | SpecException e) {
             malformed = Findings.malformed(e, reader);

@@ -4,7 +4,7 @@ import dev.synod.replay.search.EventReader;
 import dev.synod.replay.search.ReducedStates;
 import dev.synod.replay.search.TraceSearch.Refused;
 import dev.synod.trace.EventDetails;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param from the states before it
  */
 @NullMarked
-record OptionalStep(LoggedEvent event, long line, ReducedStates from) {
+record OptionalStep(TraceEvent event, long line, ReducedStates from) {
     /** Returns whether this is a repetition of another step on its line. */
     boolean repeats(@Nullable OptionalStep other) {
         return other != null && Objects.equals(event.action(), other.event.action());
@@ -26,7 +26,7 @@ record OptionalStep(LoggedEvent event, long line, ReducedStates from) {
 
     /** Returns what to explain for a refused event: this step with the logged state, if the event only carries that state. */
     Refused blamed(Refused refused, long refusedLine, EventReader reader) {
-        LoggedEvent carrier = refused.event().event();
+        TraceEvent carrier = refused.event().event();
         if (refusedLine != line || !carrier.details().stutter() || !carrier.details().checks().isEmpty()) {
             return refused;
         }
@@ -36,7 +36,7 @@ record OptionalStep(LoggedEvent event, long line, ReducedStates from) {
         names.putAll(carrier.details().bindings());
         EventDetails details = new EventDetails(own.checks(), names, own.othersOpen(), own.stutter(), own.time(), true, false,
                 own.instance());
-        LoggedEvent whole = event.withN(carrier.n()).withState(carrier.state()).withDetails(details);
+        TraceEvent whole = event.withN(carrier.n()).withState(carrier.state()).withDetails(details);
         return new Refused(reader.read(whole, line, from.states().get(0)), from);
     }
 }

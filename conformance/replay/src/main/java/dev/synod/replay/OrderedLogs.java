@@ -6,8 +6,8 @@ import dev.synod.replay.result.VerdictDetail.Rejection;
 import dev.synod.replay.search.EventOrder;
 import dev.synod.replay.search.ExplainingPath;
 import dev.synod.replay.specification.LoadedSpecification;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.CausalMerge;
 import dev.synod.trace.reader.LogFiles;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param result the verdict; for logs with instances, in terms of the one whose events these are
  */
 @NullMarked
-record OrderedLogs(LoadedSpecification specification, LoggedHeader header, List<LoggedEvent> events, @Nullable ExplainingPath path,
+record OrderedLogs(LoadedSpecification specification, TraceHeader header, List<TraceEvent> events, @Nullable ExplainingPath path,
         ReplayResult result) {
 
     /** Like validation, it tries the order of the lines if sorting a file that looks shuffled does not explain it. */
@@ -40,17 +40,17 @@ record OrderedLogs(LoadedSpecification specification, LoggedHeader header, List<
     private static OrderedLogs of(Replayer replayer, List<Path> logs, TraceFormats formats, ReplayResult trace, @Nullable String instance,
             boolean maySort) {
         try (CausalMerge merge = MergedReplay.open(logs, formats, () -> maySort)) {
-            MergedReplay.Loaded loaded = replayer.loaded(merge.loggedHeader(), merge.headerOrigin());
+            MergedReplay.Loaded loaded = replayer.loaded(merge.header(), merge.headerOrigin());
             LoadedSpecification specification = loaded.checker().specification();
             specification.readBy(LogFiles.mapping(merge));
             LogFiles.expectActions(merge, specification.actionsAndHelpers());
             MergedEvents all = new MergedEvents(merge, Long.MAX_VALUE);
-            InstanceEvents division = InstanceEvents.of(loaded.header().plain(), null);
+            InstanceEvents division = InstanceEvents.of(loaded.header(), null);
             InstanceView view = division == null ? null : InstanceView.of(division, loaded.header(), all.events, trace.verdict(), instance);
-            LoggedHeader header = view == null ? loaded.header() : view.header();
+            TraceHeader header = view == null ? loaded.header() : view.header();
             Set<Integer> unseen = view == null ? Set.of() : showOnly(view, specification, all.events);
             if (view != null && !view.constants().values().isEmpty()) {
-                specification = replayer.specs().ofInstance(header.plain()).specification();
+                specification = replayer.specs().ofInstance(header).specification();
             }
             Optional<Rejection> rejection = trace.detail() instanceof Rejection place ? Optional.of(place) : Optional.empty();
             Set<Integer> valid = all.before(rejection.map(place -> place.cut().stream().mapToLong(Long::longValue).toArray())
@@ -68,7 +68,7 @@ record OrderedLogs(LoadedSpecification specification, LoggedHeader header, List<
             order.removeAll(unseen);
             // A divergence of the depth-first search has the number that its event has in the list.
             boolean keepsNumbers = view == null && rejection.isEmpty() && trace.verdict() instanceof Verdict.Diverged;
-            List<LoggedEvent> events = new ArrayList<>();
+            List<TraceEvent> events = new ArrayList<>();
             order.stream().map(all.events::get).forEach(event -> events.add(keepsNumbers ? event : event.withN(events.size() + 1)));
             ExplainingPath shown = path.map(found -> renumbered(found, unseen)).orElse(null);
             if (view == null) {
@@ -80,11 +80,11 @@ record OrderedLogs(LoadedSpecification specification, LoggedHeader header, List<
     }
 
     /** Replaces the events by what an instance sees. The others stutter, so that the clocks stay valid, and are returned. */
-    private static Set<Integer> showOnly(InstanceView view, LoadedSpecification specification, List<LoggedEvent> events) {
-        List<@Nullable LoggedEvent> seen = view.seen(specification, events, false);
+    private static Set<Integer> showOnly(InstanceView view, LoadedSpecification specification, List<TraceEvent> events) {
+        List<@Nullable TraceEvent> seen = view.seen(specification, events, false);
         Set<Integer> unseen = new HashSet<>();
         for (int i = 0; i < events.size(); i++) {
-            LoggedEvent event = seen.get(i);
+            TraceEvent event = seen.get(i);
             if (event == null) {
                 unseen.add(i);
                 event = view.division().seenBy(events.get(i), null, false);

@@ -1,7 +1,7 @@
 package dev.synod.replay;
 
 import dev.synod.replay.estimate.ImpossibleEvents;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.CausalMerge;
 import java.util.ArrayList;
@@ -71,12 +71,12 @@ final class OrderlessRefutation {
         try (CausalMerge merge = logs.get()) {
             // The largest cut without the event has all that may come before it.
             long[] cut = new long[merge.size()];
-            List<List<LoggedEvent>> before = IntStream.range(0, cut.length).<List<LoggedEvent>>mapToObj(i -> new ArrayList<>()).toList();
+            List<List<TraceEvent>> before = IntStream.range(0, cut.length).<List<TraceEvent>>mapToObj(i -> new ArrayList<>()).toList();
             for (boolean grew = true; grew; ) {
                 grew = false;
                 for (int other : merge.enabled(cut)) {
                     if (other != log || cut[log] < position) {
-                        before.get(other).add(merge.loggedEvent(other, cut[other]++));
+                        before.get(other).add(merge.event(other, cut[other]++));
                         grew = true;
                     }
                 }
@@ -86,7 +86,7 @@ final class OrderlessRefutation {
             }
             // The lost events of a killed process may do anything.
             boolean mayLackEvents = IntStream.range(0, cut.length).anyMatch(other -> merge.breaksOffAt(other, cut[other]));
-            return cut[log] == position && !mayLackEvents && events.isImpossible(before, log, merge.loggedEvent(log, position));
+            return cut[log] == position && !mayLackEvents && events.isImpossible(before, log, merge.event(log, position));
         } catch (TraceFormatException e) {
             // The search reports it, if it comes that far.
             return false;

@@ -1,9 +1,9 @@
 package dev.synod.replay;
 
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.TraceEnding;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
-import dev.synod.trace.reader.ForwardingLoggedTrace;
+import dev.synod.trace.reader.ForwardingTrace;
 import dev.synod.trace.reader.TraceSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,11 +14,11 @@ import java.util.List;
  * A trace whose events can be known before they are read. To its reader it is as it was, except that all lines that were skipped are known
  * at once, since what was read ahead is judged as a whole.
  */
-final class ReadAhead extends ForwardingLoggedTrace {
+final class ReadAhead extends ForwardingTrace {
     /** A longer trace is not kept. */
     private static final int MOST = 1_000_000;
 
-    private record Read(LoggedEvent event, long line) {}
+    private record Read(TraceEvent event, long line) {}
 
     private final Deque<Read> ahead = new ArrayDeque<>();
     private TraceFormatException malformed;
@@ -38,10 +38,10 @@ final class ReadAhead extends ForwardingLoggedTrace {
     }
 
     /** Returns all events to come, or none if they are too many or one is malformed. */
-    List<LoggedEvent> coming() {
-        List<LoggedEvent> events = new ArrayList<>();
+    List<TraceEvent> coming() {
+        List<TraceEvent> events = new ArrayList<>();
         try {
-            for (LoggedEvent event = source.nextLogged(); event != null; event = source.nextLogged()) {
+            for (TraceEvent event = source.next(); event != null; event = source.next()) {
                 events.add(event);
                 ahead.add(new Read(event, source.line()));
                 if (events.size() == MOST) {
@@ -57,7 +57,7 @@ final class ReadAhead extends ForwardingLoggedTrace {
     }
 
     @Override
-    public LoggedEvent nextLogged() {
+    public TraceEvent next() {
         Read read = ahead.poll();
         if (read != null) {
             line = read.line;
@@ -66,7 +66,7 @@ final class ReadAhead extends ForwardingLoggedTrace {
             line = source.line();
             throw malformed;
         }
-        LoggedEvent event = ended ? null : source.nextLogged();
+        TraceEvent event = ended ? null : source.next();
         line = source.line();
         over = event == null;
         return event;

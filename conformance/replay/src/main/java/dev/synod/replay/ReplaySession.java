@@ -36,8 +36,7 @@ import dev.synod.replay.source.SpecException;
 import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.replay.values.Encoding;
 import dev.synod.spec.finding.Finding;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import java.math.BigInteger;
@@ -80,8 +79,8 @@ final class ReplaySession implements SpecSession, UncheckedMessages {
     private String initialDoubt;
 
     /** @param trace what errors call it */
-    ReplaySession(Assignment assignment, String trace, LoggedHeader header) {
-        this(assignment, trace, header.plain(), new TraceSearch(assignment, trace, header),
+    ReplaySession(Assignment assignment, String trace, TraceHeader header) {
+        this(assignment, trace, header, new TraceSearch(assignment, trace, header),
                 new RecentChanges(assignment.specification().evaluator().engine().variables()));
     }
 
@@ -194,16 +193,16 @@ final class ReplaySession implements SpecSession, UncheckedMessages {
     }
 
     @Override
-    public Verdict accept(LoggedEvent event, long line) {
+    public Verdict accept(TraceEvent event, long line) {
         return take(event, line, true);
     }
 
     @Override
-    public Verdict advance(LoggedEvent event, long line) {
+    public Verdict advance(TraceEvent event, long line) {
         return take(event, line, false);
     }
 
-    private Verdict take(LoggedEvent event, long line, boolean explain) {
+    private Verdict take(TraceEvent event, long line, boolean explain) {
         closest = null;
         mayComeFirst = false;
         tooManyStates = false;
@@ -239,7 +238,7 @@ final class ReplaySession implements SpecSession, UncheckedMessages {
                 throw e;
             }
             return new Verdict.Unknown("Synod cannot evaluate the specification at event " + event.n() + " ("
-                    + event.plain().describe() + "): " + Evaluation.message(e), List.of());
+                    + event.describe() + "): " + Evaluation.message(e), List.of());
         }
     }
 
@@ -248,11 +247,11 @@ final class ReplaySession implements SpecSession, UncheckedMessages {
         return states.plain() && states.states().size() == 1 && search.hasAllStates() ? states.states().get(0) : null;
     }
 
-    private void noteChanges(LoggedEvent event, long line) {
+    private void noteChanges(TraceEvent event, long line) {
         State after = only(search.states());
         boolean violates = after != null && header.hidden().isEmpty() && search.isFirstViolation(event, after);
         RecentChanges earlier = violates ? changes.copy() : null;
-        changes.add(new Cause.Origin(event.plain(), log, line), only(before), after);
+        changes.add(new Cause.Origin(event, log, line), only(before), after);
         if (violates) {
             atViolations = Stream.concat(atViolations.stream(), Stream.of(earlier, changes.copy())).toList();
         }
@@ -289,7 +288,7 @@ final class ReplaySession implements SpecSession, UncheckedMessages {
                 isPlain ? replay.only(replay.search.states()) : null, replay.changes);
     }
 
-    private void noteOptional(LoggedEvent event, long line) {
+    private void noteOptional(TraceEvent event, long line) {
         OptionalStep step = event.details().optional() && !event.details().ifEnabled() ? new OptionalStep(event, line, before) : null;
         optional = step != null && (line != lastLine || step.repeats(optional)) ? step : null;
         lastLine = line;
@@ -316,7 +315,7 @@ final class ReplaySession implements SpecSession, UncheckedMessages {
     }
 
     @Override
-    public boolean admits(LoggedEvent event) {
+    public boolean admits(TraceEvent event) {
         return search.admits(event);
     }
 
@@ -332,7 +331,7 @@ final class ReplaySession implements SpecSession, UncheckedMessages {
     }
 
     /** Returns whether a step was refused for an event only because of its messages. */
-    boolean hasRefusedMessages(LoggedEvent event) {
+    boolean hasRefusedMessages(TraceEvent event) {
         return search.reader().sends().hasRefused(event);
     }
 
@@ -366,17 +365,17 @@ final class ReplaySession implements SpecSession, UncheckedMessages {
      *
      * @return whether all events are explained; if not, that says nothing, and the session's states are of no more use
      */
-    boolean guess(List<LoggedEvent> events) {
+    boolean guess(List<TraceEvent> events) {
         return search.guess(events);
     }
 
     @Override
-    public SpecSession.Witness findWitness(List<LoggedEvent> events, long[] lines, boolean brief) {
+    public SpecSession.Witness findWitness(List<TraceEvent> events, long[] lines, boolean brief) {
         return witness(events, lines, EventOrder.LISTED, brief);
     }
 
     /** Looks for one behaviour that explains the events in any of some orders. Unless that is the listed one, they are numbered from 1. */
-    SpecSession.Witness witness(List<LoggedEvent> events, long[] lines, EventOrder order, boolean brief) {
+    SpecSession.Witness witness(List<TraceEvent> events, long[] lines, EventOrder order, boolean brief) {
         try {
             TraceSearch.Searched searched = search.witness(events, lines, order, brief);
             return new SpecSession.Witness(searched.events(), searched.outcome() instanceof TraceSearch.Refused refused
@@ -390,7 +389,7 @@ final class ReplaySession implements SpecSession, UncheckedMessages {
     }
 
     @Override
-    public boolean adopt(LoggedEvent event, long line) {
+    public boolean adopt(TraceEvent event, long line) {
         return search.adopt(event, line);
     }
 
@@ -492,7 +491,7 @@ final class ReplaySession implements SpecSession, UncheckedMessages {
     }
 
     @Override
-    public List<Map<String, dev.synod.trace.Value>> possibleArguments(LoggedEvent event) {
+    public List<Map<String, dev.synod.trace.Value>> possibleArguments(TraceEvent event) {
         return event.action() != null && !search.reader().open().containsKey(event.action()) ? List.of()
                 : header.hidden().isEmpty() ? OmittedArguments.of(specification, search.reader(), event, before, search.states()) : null;
     }

@@ -12,8 +12,6 @@ import dev.synod.replay.specification.LoadRequests;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.text.Words;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
@@ -382,17 +380,17 @@ public final class Replayer implements Closeable {
      *
      * @return the events taken; empty as well where one cannot be decided or used
      */
-    public List<LoggedEvent> taken(LoggedHeader header, List<LoggedEvent> events) {
-        List<LoggedEvent> taken = new ArrayList<>();
+    public List<TraceEvent> taken(TraceHeader header, List<TraceEvent> events) {
+        List<TraceEvent> taken = new ArrayList<>();
         try {
-            LoggedHeader applied = header.changed(settings.configuration::applied);
-            SpecEngine checker = checker(applied.plain());
+            TraceHeader applied = settings.configuration.applied(header);
+            SpecEngine checker = checker(applied);
             SpecSession session = InstanceSession.of(checker.open("events", applied), checker, specs.engines(), "events", applied,
                     List.of(), false);
             if (session.begin() != null) {
                 return List.of();
             }
-            for (LoggedEvent event : events) {
+            for (TraceEvent event : events) {
                 Verdict verdict = session.advance(event, event.n());
                 if (verdict == null) {
                     taken.add(event);
@@ -429,7 +427,7 @@ public final class Replayer implements Closeable {
     }
 
     /** Returns the specification of the header of logs, loaded. */
-    MergedReplay.Loaded loaded(LoggedHeader given, String origin) {
+    MergedReplay.Loaded loaded(TraceHeader given, String origin) {
         return specs.forMerging(given, origin, new Watchdog(Duration.ZERO), spec -> { });
     }
 

@@ -2,7 +2,7 @@ package dev.synod.replay;
 
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.TraceSource;
 import java.util.List;
@@ -32,13 +32,13 @@ final class SearchChoice {
      */
     ReplayResult decide(MappedTrace trace, ReplayListener listener, boolean verdictOnly, @Nullable Supplier<TraceSource> again) {
         String name = trace.events().name();
-        List<LoggedEvent> coming = trace.coming();
+        List<TraceEvent> coming = trace.coming();
         SpecEngine engine = trace.spec().engine();
         String log = LogFiles.mapping(trace.events()) == null ? "" : name;
         SpecSession whole = engine.open(name, trace.header());
         SpecSession session = InstanceSession.of(whole, engine, specs.engines(), name, trace.header(), coming, false);
         ReplaySession.reading(log, session);
-        boolean mayBeHistory = verdictOnly && trace.header().plain().options().instances() == null;
+        boolean mayBeHistory = verdictOnly && trace.header().options().instances() == null;
         Optional<ReplayResult> history = !mayBeHistory ? Optional.empty() : HistoryReplay.of(trace, settings, () -> {
             listener.explained(0, session);
             watchdog.start();

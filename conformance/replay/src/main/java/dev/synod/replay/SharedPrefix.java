@@ -3,9 +3,9 @@ package dev.synod.replay;
 import dev.synod.replay.result.KnownDivergences;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.TraceSource;
 import java.nio.file.Path;
@@ -25,9 +25,9 @@ final class SharedPrefix {
     private final SpecCache specs;
     private final Path log;
     private final TraceFormats original;
-    private final LoggedHeader header;
+    private final TraceHeader header;
     private final boolean complete;
-    private final List<LoggedEvent> events = new ArrayList<>();
+    private final List<TraceEvent> events = new ArrayList<>();
     /** The states after the first {@link #taken} events. Changes come in the order of their lines, so it rarely starts again. */
     private @Nullable SpecSession prefix;
     private int taken;
@@ -39,8 +39,8 @@ final class SharedPrefix {
         this.log = log;
         this.original = original;
         try (TraceSource trace = original.open(log)) {
-            header = trace.loggedHeader();
-            for (LoggedEvent event = trace.nextLogged(); event != null; event = trace.nextLogged()) {
+            header = trace.header();
+            for (TraceEvent event = trace.next(); event != null; event = trace.next()) {
                 events.add(event);
             }
             complete = trace.complete();
@@ -55,7 +55,7 @@ final class SharedPrefix {
             return null;
         }
         SharedPrefix shared = new SharedPrefix(specs, log, original);
-        return LogFiles.hasIntervals(shared.header.plain()) ? null : shared;
+        return LogFiles.hasIntervals(shared.header) ? null : shared;
     }
 
     /** Returns the outcome for a changed log; null if it takes a whole validation. */
@@ -63,7 +63,7 @@ final class SharedPrefix {
         Watchdog watchdog = new Watchdog(specs.settings().timeLimit);
         return watchdog.<Optional<TamperReport.Outcome>>run(() -> {
             try (TraceSource trace = changed.open(log)) {
-                return Optional.ofNullable(trace.loggedHeader().equals(header) ? compare(trace, watchdog) : null);
+                return Optional.ofNullable(trace.header().equals(header) ? compare(trace, watchdog) : null);
             } catch (TraceFormatException | SpecException e) {
                 return Optional.of(TamperReport.Outcome.REJECTED);
             }
@@ -76,17 +76,17 @@ final class SharedPrefix {
 
     private TamperReport.@Nullable Outcome compare(TraceSource trace, Watchdog watchdog) {
         int same = 0;
-        LoggedEvent event = trace.nextLogged();
+        TraceEvent event = trace.next();
         while (same < events.size() && events.get(same).equals(event)) {
             same++;
-            event = trace.nextLogged();
+            event = trace.next();
         }
         if (event == null) {
             boolean alike = same == events.size() && trace.complete() == complete && trace.skipped().step() == null;
             return alike ? TamperReport.Outcome.ACCEPTED : null;
         }
         SpecSession session = usable ? after(same, watchdog) : null;
-        for (; session != null && event != null && !session.isCrowded(); event = trace.nextLogged()) {
+        for (; session != null && event != null && !session.isCrowded(); event = trace.next()) {
             watchdog.start();
             Verdict verdict = session.advance(event, trace.line());
             if (verdict != null) {

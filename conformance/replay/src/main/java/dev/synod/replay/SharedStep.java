@@ -1,6 +1,6 @@
 package dev.synod.replay;
 
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.NullMarked;
@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A step of all instances, with those before it if they are kept. */
 @NullMarked
-record SharedStep(LoggedEvent event, String log, long line, @Nullable SharedStep before) {
+record SharedStep(TraceEvent event, String log, long line, @Nullable SharedStep before) {
     /** Returns whether two chains of the same steps, given by their last ones, have them in different orders. */
     @SuppressWarnings("ReferenceEquality") // Copies of a session share the steps that they took before they parted.
     static boolean differInOrder(@Nullable SharedStep one, @Nullable SharedStep other) {

@@ -10,7 +10,6 @@ import dev.synod.replay.source.SpecSource;
 import dev.synod.replay.specification.LoadRequests;
 import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.replay.specification.SpecLoader;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import java.nio.file.Path;
@@ -130,9 +129,9 @@ final class SpecCache {
     }
 
     /** Returns the specification of logs that are to be merged, and starts the watchdog's clock. */
-    MergedReplay.Loaded forMerging(LoggedHeader given, String origin, Watchdog watchdog, Consumer<Spec> used) {
-        LoggedHeader header = given.changed(settings.configuration::applied);
-        Spec spec = get(header.plain(), origin, watchdog);
+    MergedReplay.Loaded forMerging(TraceHeader given, String origin, Watchdog watchdog, Consumer<Spec> used) {
+        TraceHeader header = settings.configuration.applied(given);
+        Spec spec = get(header, origin, watchdog);
         used.accept(spec);
         if (spec.opinion() != null) {
             spec.opinion().begin();

@@ -23,7 +23,6 @@ import dev.synod.spec.config.Configuration.Keyword;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Level;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.MappedName;
 import dev.synod.trace.reader.syntax.Row;
@@ -209,11 +208,11 @@ final class SpecEngine {
      * @param trace what errors call it
      * @throws SpecException as {@link #open}
      */
-    SpecSession openMerged(String trace, LoggedHeader header) {
-        checkHeader(header.plain());
+    SpecSession openMerged(String trace, TraceHeader header) {
+        checkHeader(header);
         // Whoever puts states of several orders together asks how many they are: so nothing may be left out.
         boolean everyOrder = specification.isConstrained() || hasRevokedOrders();
-        independence = everyOrder ? independence : Independence.of(specification, header.plain());
+        independence = everyOrder ? independence : Independence.of(specification, header);
         forgetLastTrace();
         return session(trace, header, everyOrder ? null : independence, null);
     }
@@ -229,18 +228,17 @@ final class SpecEngine {
      * @param trace what errors call it
      * @throws SpecException if the header names variables or actions that the specification does not have
      */
-    SpecSession open(String trace, LoggedHeader header) {
-        checkHeader(header.plain());
+    SpecSession open(String trace, TraceHeader header) {
+        checkHeader(header);
         forgetLastTrace();
         return openAgain(trace, header);
     }
 
     /** Begins another search of the trace that was opened last. The sessions that it already has can go on afterwards. */
-    SpecSession openAgain(String trace, LoggedHeader logged) {
-        TraceHeader header = logged.plain();
+    SpecSession openAgain(String trace, TraceHeader header) {
         boolean all = !properties.isEmpty() || places != null || specification.isConstrained() || second != null
                 || limits.reduceFrom() == Integer.MAX_VALUE || header.options().midRun() || !Row.variables(header).isEmpty();
-        return session(trace, logged, null, all ? null : footprints(header));
+        return session(trace, header, null, all ? null : footprints(header));
     }
 
     private void forgetLastTrace() {
@@ -248,7 +246,7 @@ final class SpecEngine {
         specification.values().forgetNamesakes();
     }
 
-    private SpecSession session(String trace, LoggedHeader header, Independence independence, Footprints footprints) {
+    private SpecSession session(String trace, TraceHeader header, Independence independence, Footprints footprints) {
         return new ReplaySession(new Assignment(specification, limits.ofSearch(), properties, places,
                 new SecondJudge(specification, second == null ? null : new AskedJudge(second)), independence, footprints), trace, header);
     }

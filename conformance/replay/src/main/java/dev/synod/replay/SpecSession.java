@@ -5,8 +5,8 @@ import dev.synod.replay.result.Unlogged;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
 import dev.synod.spec.finding.Finding;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.TraceEnding;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import java.util.List;
@@ -53,7 +53,7 @@ public interface SpecSession {
     }
 
     /** Returns whether an event may come next in merged logs. It may not interrupt a line whose steps are yet to undo a change. */
-    default boolean admits(LoggedEvent event) {
+    default boolean admits(TraceEvent event) {
         return true;
     }
 
@@ -79,7 +79,7 @@ public interface SpecSession {
      * @return null if the event is explained, or else the verdict on the whole trace
      * @throws TraceFormatException if the event names what the specification does not know
      */
-    @Nullable Verdict accept(LoggedEvent event, long line);
+    @Nullable Verdict accept(TraceEvent event, long line);
 
     /**
      * Takes the next event as {@link #accept} does, but does not explain a divergence: there is none in the verdict.
@@ -87,7 +87,7 @@ public interface SpecSession {
      *
      * @throws TraceFormatException if the event names what the specification does not know
      */
-    @Nullable Verdict advance(LoggedEvent event, long line);
+    @Nullable Verdict advance(TraceEvent event, long line);
 
     /**
      * Returns whether no behaviour is lost if the event that was last given to {@link #advance} comes before all later events
@@ -138,7 +138,7 @@ public interface SpecSession {
      *
      * @return whether it could
      */
-    boolean adopt(LoggedEvent event, long line);
+    boolean adopt(TraceEvent event, long line);
 
     /** Returns how often the events took each place of the next-state relation; null if that is not counted. */
     @Nullable Coverage places();
@@ -154,7 +154,7 @@ public interface SpecSession {
      *
      * @return empty if it gives them all; null if they are not known
      */
-    default @Nullable List<Map<String, Value>> possibleArguments(LoggedEvent event) {
+    default @Nullable List<Map<String, Value>> possibleArguments(TraceEvent event) {
         return null;
     }
 
@@ -184,7 +184,7 @@ public interface SpecSession {
      * @param lines the line of each event
      * @param brief whether to give up early, because another search is still to come
      */
-    Witness findWitness(List<LoggedEvent> events, long[] lines, boolean brief);
+    Witness findWitness(List<TraceEvent> events, long[] lines, boolean brief);
 
     /**
      * Adds the states of a copy that has seen the same events, perhaps in another order. The counts of {@link #coverage()}

@@ -4,7 +4,7 @@ import dev.synod.replay.report.TraceText;
 import dev.synod.replay.result.Cause;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.result.VerdictDetail.Suspect;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.reader.CausalMerge;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -39,7 +39,7 @@ final class StuckOrder {
      * @param before       the states that rejected it; null if it was undecided or could not be read
      * @param firstAttempt the number that the event had when it first stopped an order
      */
-    record Stop(int log, List<Long> cut, LoggedEvent event, Cause.Origin at, @Nullable SpecSession before, long firstAttempt) {
+    record Stop(int log, List<Long> cut, TraceEvent event, Cause.Origin at, @Nullable SpecSession before, long firstAttempt) {
         /** Returns the position of the line's event in its log, from 0. */
         long position() {
             return cut.get(log);
@@ -111,7 +111,7 @@ final class StuckOrder {
      *
      * @param before the states that rejected it; null if it was undecided or could not be read
      */
-    void stopped(int log, long[] cut, LoggedEvent event, Cause.Origin at, @Nullable SpecSession before) {
+    void stopped(int log, long[] cut, TraceEvent event, Cause.Origin at, @Nullable SpecSession before) {
         long position = cut[log];
         Stop known = stops.get(log);
         boolean isFurther = known == null || known.position() < position

@@ -1,13 +1,12 @@
 package dev.synod.replay;
 
 import dev.synod.spec.text.Words;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.EditableRun;
-import dev.synod.trace.reader.ForwardingLoggedTrace;
+import dev.synod.trace.reader.ForwardingTrace;
 import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.LogRun;
 import dev.synod.trace.reader.MappedReader;
@@ -312,10 +311,10 @@ public final class TraceFormats {
             }
         });
         TraceHeader header = reader.header().withConstants(all);
-        return new ForwardingLoggedTrace(reader) {
+        return new ForwardingTrace(reader) {
             @Override
-            public LoggedHeader loggedHeader() {
-                return source.loggedHeader().withPlain(header);
+            public TraceHeader header() {
+                return header;
             }
         };
     }

@@ -2,10 +2,10 @@ package dev.synod.replay;
 
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEnding;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.TraceHeader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -18,18 +18,18 @@ import java.util.Map;
  * once ({@link Verdicts}).
  */
 public final class TraceTree {
-    private final Map<LoggedHeader, Node> beginnings = new HashMap<>();
+    private final Map<TraceHeader, Node> beginnings = new HashMap<>();
 
     /** What traces have in common: a header, and the events up to one. */
     private static final class Node {
-        private final LoggedHeader header;
+        private final TraceHeader header;
         /** Without the last event; null if there is none. */
         private final Node before;
-        private final LoggedEvent event;
-        private final Map<LoggedEvent, Node> after = new HashMap<>();
+        private final TraceEvent event;
+        private final Map<TraceEvent, Node> after = new HashMap<>();
         private int ends;
 
-        Node(LoggedHeader header, Node before, LoggedEvent event) {
+        Node(TraceHeader header, Node before, TraceEvent event) {
             this.header = header;
             this.before = before;
             this.event = event;
@@ -71,10 +71,10 @@ public final class TraceTree {
      * @param events numbered from 1
      * @param ending how the run ended, or null if the trace does not say
      */
-    public End add(LoggedHeader header, List<LoggedEvent> events, TraceEnding ending) {
+    public End add(TraceHeader header, List<TraceEvent> events, TraceEnding ending) {
         // No verdict depends on where a trace comes from.
-        Node last = beginnings.computeIfAbsent(header.changed(h -> h.withSource(Map.of())), h -> new Node(h, null, null));
-        for (LoggedEvent event : events) {
+        Node last = beginnings.computeIfAbsent(header.withSource(Map.of()), h -> new Node(h, null, null));
+        for (TraceEvent event : events) {
             Node before = last;
             last = before.after.computeIfAbsent(event, e -> new Node(before.header, before, e));
         }
@@ -107,7 +107,7 @@ public final class TraceTree {
                 }
             }
             try {
-                SpecEngine now = replayer.checker(end.last.header.plain());
+                SpecEngine now = replayer.checker(end.last.header);
                 if (now != checker) {
                     reached.clear();
                     checker = now;

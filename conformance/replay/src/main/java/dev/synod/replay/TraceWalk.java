@@ -8,9 +8,9 @@ import dev.synod.replay.source.SpecException;
 import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.ListedTrace;
 import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.TraceSource;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param unread     why the rest of the file could not be read; null if it could
  */
 @NullMarked
-public record TraceWalk(ReplayResult result, LoadedSpecification specification, LoggedHeader header, List<LoggedEvent> events,
+public record TraceWalk(ReplayResult result, LoadedSpecification specification, TraceHeader header, List<TraceEvent> events,
         @Nullable ExplainingPath path, List<Integer> candidates, @Nullable String unread) {
 
     /**
@@ -116,11 +116,11 @@ public record TraceWalk(ReplayResult result, LoadedSpecification specification, 
         }
         try (TraceSource source = formats.open(file)) {
             MappedTrace trace = MappedTrace.of(source, replayer.specs(), new Watchdog(Duration.ZERO));
-            List<LoggedEvent> events = new ArrayList<>();
+            List<TraceEvent> events = new ArrayList<>();
             List<Long> lines = new ArrayList<>();
             String unread = null;
             try {
-                for (LoggedEvent event = trace.events().nextLogged(); event != null; event = trace.events().nextLogged()) {
+                for (TraceEvent event = trace.events().next(); event != null; event = trace.events().next()) {
                     events.add(event);
                     lines.add(trace.events().line());
                 }
@@ -136,12 +136,12 @@ public record TraceWalk(ReplayResult result, LoadedSpecification specification, 
 
     /** Returns the walk of one instance. */
     private TraceWalk of(InstanceView view, Replayer replayer, List<Long> lines) {
-        List<@Nullable LoggedEvent> seen = view.seen(specification, events, true);
-        List<LoggedEvent> own = new ArrayList<>();
+        List<@Nullable TraceEvent> seen = view.seen(specification, events, true);
+        List<TraceEvent> own = new ArrayList<>();
         List<Long> numbers = new ArrayList<>();
         List<Long> ownLines = new ArrayList<>();
         for (int i = 0; i < seen.size(); i++) {
-            LoggedEvent event = seen.get(i);
+            TraceEvent event = seen.get(i);
             if (event != null) {
                 own.add(event.withN(own.size() + 1L));
                 numbers.add(event.n());
@@ -153,12 +153,12 @@ public record TraceWalk(ReplayResult result, LoadedSpecification specification, 
                 ? Math.min(result.events(), diverged.divergence().event().n() - 1) : result.events();
         ReplayResult shown = view.shown(result, numbers, numbers.stream().filter(n -> n <= explained).count());
         LoadedSpecification loaded = view.constants().values().isEmpty() ? specification
-                : replayer.specs().ofInstance(view.header().plain()).specification();
+                : replayer.specs().ofInstance(view.header()).specification();
         return new TraceWalk(shown, loaded, view.header(), own, null, candidates, unread).explained(replayer, ownLines);
     }
 
     private TraceWalk explained(Replayer replayer, List<Long> lines) {
-        List<LoggedEvent> valid = events.subList(0, (int) Math.min(events.size(), result.events()));
+        List<TraceEvent> valid = events.subList(0, (int) Math.min(events.size(), result.events()));
         ExplainingPath found = ExplainingPath.of(specification, replayer.specs().settings().limits.ofSearch(), result.trace(), header,
                 valid, lines.stream().mapToLong(Long::longValue).toArray()).orElse(null);
         return new TraceWalk(result, specification, header, events, found, candidates, unread);

@@ -2,12 +2,10 @@ package dev.synod.replay;
 
 import dev.synod.replay.source.PrintedValues;
 import dev.synod.spec.config.TlaValue;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
-import dev.synod.trace.reader.ForwardingLoggedTrace;
+import dev.synod.trace.reader.ForwardingTrace;
 import dev.synod.trace.reader.TraceSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * record, and a model value like a string. Each state is the initial or successor state of the specification that TLC would write so.
  */
 @NullMarked
-final class UntypedStates extends ForwardingLoggedTrace {
+final class UntypedStates extends ForwardingTrace {
     private final SpecStepper stepper;
     private final SpecStepper.Event anyStep;
     private final TraceHeader header;
@@ -43,13 +41,13 @@ final class UntypedStates extends ForwardingLoggedTrace {
     }
 
     @Override
-    public LoggedHeader loggedHeader() {
-        return source.loggedHeader().withPlain(header);
+    public TraceHeader header() {
+        return header;
     }
 
     @Override
-    public @Nullable LoggedEvent nextLogged() {
-        LoggedEvent event = source.nextLogged();
+    public @Nullable TraceEvent next() {
+        TraceEvent event = source.next();
         int[] from = state;
         if (event == null || from == null) {
             return event;

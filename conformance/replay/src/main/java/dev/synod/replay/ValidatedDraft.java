@@ -3,9 +3,9 @@ package dev.synod.replay;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.TraceRule;
 import dev.synod.replay.source.SpecConfiguration;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
-import dev.synod.trace.reader.ForwardingLoggedTrace;
+import dev.synod.trace.reader.ForwardingTrace;
 import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.LogRun;
 import dev.synod.trace.reader.Mapping;
@@ -98,10 +98,10 @@ public final class ValidatedDraft {
         }
         try (TraceSource whole = open(mapping)) {
             Set<Long> lines = new HashSet<>();
-            ReplayResult result = replayer.replay(new ForwardingLoggedTrace(whole) {
+            ReplayResult result = replayer.replay(new ForwardingTrace(whole) {
                 @Override
-                public @Nullable LoggedEvent nextLogged() {
-                    LoggedEvent event = source.nextLogged();
+                public @Nullable TraceEvent next() {
+                    TraceEvent event = source.next();
                     if (event != null) {
                         lines.add(source.line());
                     }
@@ -159,11 +159,11 @@ public final class ValidatedDraft {
     private long firstUnexplained(Supplier<TraceSource> trace, int lines) {
         try (TraceSource whole = trace.get()) {
             AtomicLong reached = new AtomicLong();
-            ReplayResult result = replayer.replay(new ForwardingLoggedTrace(whole) {
+            ReplayResult result = replayer.replay(new ForwardingTrace(whole) {
                 @Override
-                public @Nullable LoggedEvent nextLogged() {
+                public @Nullable TraceEvent next() {
                     try {
-                        return reached.get() >= lines ? null : source.nextLogged();
+                        return reached.get() >= lines ? null : source.next();
                     } finally {
                         reached.accumulateAndGet(source.line(), Math::max);
                     }

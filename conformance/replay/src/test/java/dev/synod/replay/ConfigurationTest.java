@@ -3,7 +3,7 @@ package dev.synod.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.replay.convert.SpecTrace;
+import dev.synod.replay.convert.LoggedTrace;
 import dev.synod.replay.convert.TlaConverter;
 import dev.synod.replay.convert.TlaModule;
 import dev.synod.replay.result.ReplayResult;
@@ -337,9 +337,9 @@ class ConfigurationTest {
     void aModuleForStockTlcObeysItToo() throws IOException {
         SpecConfiguration strict = configuration("SPECIFICATION Named CONSTANT N = 3 Limit <- Two INVARIANT Small");
         TraceFormats formats = TraceFormats.of(Mapping.of(folder.resolve("map.json")), strict.constants());
-        SpecTrace trace;
+        LoggedTrace trace;
         try (TraceSource source = formats.open(folder.resolve("log.json"))) {
-            trace = SpecTrace.read(source);
+            trace = LoggedTrace.read(source);
         }
         TlaModule written = TlaConverter.of(folder.resolve("Gate.tla"), List.of(), strict).convert("T", List.of(trace));
         assertThat(written.text()).contains("/\\ Then\n").doesNotContain("/\\ Next\n");

@@ -8,8 +8,7 @@ import dev.synod.replay.source.Library;
 import dev.synod.replay.source.PropertyChoice;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecSource;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import java.io.ByteArrayOutputStream;
@@ -58,12 +57,12 @@ class EngineLifeTest {
         SpecEngine one = engine(module, header(10));
         SpecEngine other = engine(module, header(20));
         try {
-            SpecSession ten = one.open("t", LoggedHeader.of(header(10)));
-            SpecSession twenty = other.open("t", LoggedHeader.of(header(20)));
-            assertThat(ten.accept(LoggedEvent.of(event(1, 11)), 2)).isNull();
-            assertThat(twenty.accept(LoggedEvent.of(event(1, 21)), 2)).isNull();
-            assertThat(ten.accept(LoggedEvent.of(event(2, 22)), 3)).isInstanceOf(Verdict.Diverged.class);
-            assertThat(twenty.accept(LoggedEvent.of(event(2, 22)), 3)).isNull();
+            SpecSession ten = one.open("t", header(10));
+            SpecSession twenty = other.open("t", header(20));
+            assertThat(ten.accept(event(1, 11), 2)).isNull();
+            assertThat(twenty.accept(event(1, 21), 2)).isNull();
+            assertThat(ten.accept(event(2, 22), 3)).isInstanceOf(Verdict.Diverged.class);
+            assertThat(twenty.accept(event(2, 22), 3)).isNull();
         } finally {
             System.setOut(out);
         }

@@ -11,8 +11,6 @@ import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.process.SharedMachines;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.ProgressListener;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceWriter;
@@ -115,31 +113,31 @@ class GuardsOracleTest {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    private static void add(List<LoggedEvent> events, String action, Map<String, Value> args, Map<String, Value> state) {
-        events.add(LoggedEvent.of(new TraceEvent(events.size() + 1, "a", null, action, args, state)));
+    private static void add(List<TraceEvent> events, String action, Map<String, Value> args, Map<String, Value> state) {
+        events.add(new TraceEvent(events.size() + 1, "a", null, action, args, state));
     }
 
     /** Returns a trace that sends one message and takes one, which is another if the trace is to be wrong. */
     private Case taking(String disjunct, String action, boolean isWrong) {
         String sender = pick(NODES);
-        List<LoggedEvent> events = new ArrayList<>();
+        List<TraceEvent> events = new ArrayList<>();
         add(events, "Send", Map.of("p", Value.of(sender), "v", Value.of(1)), Map.of());
         boolean hasWrongSender = isWrong && random.nextBoolean();
         Value from = Value.of(hasWrongSender ? NODES.get((NODES.indexOf(sender) + 1) % NODES.size()) : sender);
         Value content = Value.of(isWrong && !hasWrongSender ? 2 : 1);
         add(events, action, Map.of("m", Value.rec(Map.of("from", from, "v", content))), Map.of("last", Value.of(1)));
-        return new Case(disjunct, new LoggedTrace(action, LoggedHeader.of(HEADER), events), sender,
+        return new Case(disjunct, new LoggedTrace(action, HEADER, events), sender,
                 "last' = 1 /\\ last' = %s /\\ chan'[%s] # chan[%2$s]".formatted(content, from));
     }
 
     /** Returns a trace in which only a hidden step can have taken the message that is seen. */
     private Case hiding(String disjunct, String action, boolean isWrong) {
-        List<LoggedEvent> events = new ArrayList<>();
+        List<TraceEvent> events = new ArrayList<>();
         String sender = pick(NODES);
         int seen = isWrong ? 2 : 1;
         add(events, "Send", Map.of("p", Value.of(sender), "v", Value.of(1)), Map.of());
         add(events, "Look", Map.of("v", Value.of(seen)), Map.of());
-        LoggedHeader header = LoggedHeader.of(TraceHeader.of("Guards").withHidden(List.of(action)));
+        TraceHeader header = TraceHeader.of("Guards").withHidden(List.of(action));
         return new Case(disjunct, new LoggedTrace(action, header, events), sender, "last' = " + seen);
     }
 
@@ -154,9 +152,9 @@ class GuardsOracleTest {
     private static long stepped(SpecStepper stepper, LoggedTrace trace) {
         List<int[]> states = stepper.initial();
         long explained = 0;
-        for (LoggedEvent event : trace.events()) {
+        for (TraceEvent event : trace.events()) {
             List<int[]> next = new ArrayList<>();
-            states.forEach(state -> stepper.event(event.plain()).from(state, next::add));
+            states.forEach(state -> stepper.event(event).from(state, next::add));
             states = next;
             explained += next.isEmpty() ? 0 : 1;
         }

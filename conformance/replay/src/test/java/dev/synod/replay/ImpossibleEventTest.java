@@ -3,8 +3,6 @@ package dev.synod.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.replay.result.Verdict;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceWriter;
@@ -145,7 +143,7 @@ class ImpossibleEventTest {
     }
 
     private void compare(Replayer replayer, TraceHeader header, List<List<TraceEvent>> logs, String context) {
-        ReplaySession initial = (ReplaySession) replayer.checker(header).open("order", LoggedHeader.of(header));
+        ReplaySession initial = (ReplaySession) replayer.checker(header).open("order", header);
         assertThat(initial.begin()).isNull();
         AllOrders orders = new AllOrders(logs);
         orders.from(initial.fork(), new int[logs.size()]);
@@ -189,7 +187,7 @@ class ImpossibleEventTest {
             for (int log = 0; log < cut.length; log++) {
                 if (isAllowed(log, cut)) {
                     SpecSession next = session.fork();
-                    Verdict verdict = next.advance(LoggedEvent.of(logs.get(log).get(cut[log])), 1);
+                    Verdict verdict = next.advance(logs.get(log).get(cut[log]), 1);
                     isUndecided |= verdict instanceof Verdict.Unknown;
                     (verdict == null ? explained : rejected).add(List.of(log, cut[log]));
                     if (verdict == null) {
@@ -224,7 +222,7 @@ class ImpossibleEventTest {
 
     /** Returns the logs of a behaviour, and a last event of each node that is drawn blindly. */
     private static List<List<TraceEvent>> logs(Random random, Replayer replayer, TraceHeader header) {
-        SpecSession session = replayer.checker(header).open("run", LoggedHeader.of(TraceHeader.of("Cells").withSelf(header.self())));
+        SpecSession session = replayer.checker(header).open("run", TraceHeader.of("Cells").withSelf(header.self()));
         Map<String, List<TraceEvent>> logs = new TreeMap<>();
         Map<String, Map<String, Long>> clocks = new TreeMap<>();
         List<String> turns = Stream.concat(Stream.generate(() -> one(random, NODES)).limit(30), NODES.stream()).toList();
@@ -234,7 +232,7 @@ class ImpossibleEventTest {
             boolean isBlind = turn >= turns.size() - NODES.size();
             String action = one(random, ACTIONS);
             Map<String, Value> args = new TreeMap<>(Map.of("p", Value.of(node), "m", Value.of(random.nextInt(3))));
-            LoggedEvent drawn = LoggedEvent.of(new TraceEvent(1, node, null, action, args, Map.of()));
+            TraceEvent drawn = new TraceEvent(1, node, null, action, args, Map.of());
             if (!isBlind && (events == 6 || session.advance(drawn, 1) != null)) {
                 continue;
             }

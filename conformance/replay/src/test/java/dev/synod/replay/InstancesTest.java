@@ -7,7 +7,7 @@ import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.PropertyChoice;
 import dev.synod.replay.source.SpecFolders;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Tracer;
 import dev.synod.trace.reader.Mapping;
 import dev.synod.trace.reader.TraceReader;
@@ -190,7 +190,7 @@ class InstancesTest {
         List<Path> run = List.of(file("run.ndjson", KEYED, List.of(write("x", "a", 1), write("y", "a", 1, sent("y", "a", "b")) + AB,
                 step(null, "b", "Evict"), write("x", "a", 2), write("y", "b", 1))));
         TraceWalk walk = TraceWalk.of(replayer, run, false, null, TraceFormats.OWN);
-        assertThat(walk.events()).extracting(LoggedEvent::action).containsExactly("Write", "Evict", "Write");
+        assertThat(walk.events()).extracting(TraceEvent::action).containsExactly("Write", "Evict", "Write");
         assertThat(walk.path().events()).isEqualTo(2);
         assertThat(((Verdict.Diverged) walk.result().verdict()).divergence().event().n()).isEqualTo(3);
         assertThat(TraceWalk.of(replayer, run, false, "x", TraceFormats.OWN).path().events()).isEqualTo(3);
@@ -198,7 +198,7 @@ class InstancesTest {
         List<Path> logs = List.of(file("a.ndjson", KEYED, List.of(write("x", "a", 1) + ",'time':1", write("y", "a", 1) + ",'time':2")),
                 file("b.ndjson", KEYED, List.of(write("y", "b", 2) + ",'time':3")));
         TraceWalk merged = TraceWalk.of(replayer, logs, true, null, TraceFormats.OWN);
-        assertThat(merged.events()).extracting(LoggedEvent::node).containsExactly("a", "b");
+        assertThat(merged.events()).extracting(TraceEvent::node).containsExactly("a", "b");
         assertThat(merged.path().events()).isOne();
         assertThat(((Verdict.Diverged) merged.result().verdict()).divergence().event().n()).isEqualTo(2);
     }

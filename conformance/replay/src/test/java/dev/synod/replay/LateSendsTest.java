@@ -3,7 +3,6 @@ package dev.synod.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Tracer;
 import dev.synod.trace.reader.Mapping;
@@ -85,7 +84,7 @@ class LateSendsTest {
             assertThatThrownBy(() -> network.accept("x")).hasMessage("full");
         }
         try (TraceReader reader = TraceReader.of(trace)) {
-            LoggedEvent event = Objects.requireNonNull(reader.nextLogged());
+            TraceEvent event = Objects.requireNonNull(reader.next());
             assertThat(event.failed()).hasSize(1).isEqualTo(event.sent());
         }
     }

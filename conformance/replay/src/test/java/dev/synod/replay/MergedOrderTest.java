@@ -6,8 +6,6 @@ import dev.synod.replay.report.TraceText;
 import dev.synod.replay.result.Divergence;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceWriter;
@@ -335,7 +333,7 @@ class MergedOrderTest {
             try (Replayer usual = replayer(module); Replayer replayer = usual.withLimits(EXHAUSTIVE)) {
                 for (int run = 0; run < 30; run++) {
                     List<List<TraceEvent>> logs = logs(random, replayer, header);
-                    SpecSession session = replayer.checker(header).open("order", LoggedHeader.of(header));
+                    SpecSession session = replayer.checker(header).open("order", header);
                     assertThat(session.begin()).isNull();
                     Verdict expected = ofAllOrders(session, logs, new int[logs.size()]);
                     ReplayResult result = merge(replayer, header, logs);
@@ -371,7 +369,7 @@ class MergedOrderTest {
     private static List<List<TraceEvent>> logs(Random random, Replayer replayer, TraceHeader header) {
         SpecEngine checker = replayer.checker(header);
         TraceHeader open = TraceHeader.of("S").withSelf(header.self());
-        SpecSession session = checker.open("run", LoggedHeader.of(open));
+        SpecSession session = checker.open("run", open);
         Map<String, List<TraceEvent>> logs = new TreeMap<>();
         Map<String, Map<String, Long>> clocks = new TreeMap<>();
         List<String> nodes = List.of("p", "q", "r").subList(0, 2 + random.nextInt(2));
@@ -384,7 +382,7 @@ class MergedOrderTest {
                 args.put(action.equals("Tell") || action.equals("Has") ? "x" : "m", Value.of(random.nextInt(3)));
             }
             SpecSession next = session.fork();
-            boolean explained = next.advance(LoggedEvent.of(new TraceEvent(1, node, null, action, args, Map.of())), 1) == null;
+            boolean explained = next.advance(new TraceEvent(1, node, null, action, args, Map.of()), 1) == null;
             boolean changed = !explained && changes > 0 && random.nextInt(4) == 0;
             if (!explained && !changed) {
                 continue;
@@ -428,7 +426,7 @@ class MergedOrderTest {
             }
             if (possible) {
                 SpecSession next = session.fork();
-                Verdict verdict = next.advance(LoggedEvent.of(event), 1);
+                Verdict verdict = next.advance(event, 1);
                 if (verdict == null) {
                     at[i]++;
                     verdict = ofAllOrders(next, logs, at);

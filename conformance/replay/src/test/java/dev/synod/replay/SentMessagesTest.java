@@ -358,8 +358,8 @@ class SentMessagesTest {
     void minimisingKeepsTheNetworkAndTheMessages(@TempDir Path folder) throws IOException {
         Path trace = file(folder, "run.ndjson", post(1, "a", 0, note(0)), post(2, "a", 1, note(2)));
         try (Replayer replayer = Replayer.ofModule(MODULE)) {
-            Minimiser.WithMessages small = new Minimiser(replayer, Minimiser.Limits.DEFAULT)
-                    .minimiseWithMessages(trace, TraceFormats.OWN, replayer.replay(trace)).orElseThrow();
+            Minimiser.Minimised small = new Minimiser(replayer, Minimiser.Limits.DEFAULT)
+                    .minimise(trace, TraceFormats.OWN, replayer.replay(trace)).orElseThrow();
             assertThat(small.header().networks()).hasSize(5);
             assertThat(small.events()).singleElement().satisfies(event -> assertThat(event.sent())
                     .containsExactly(new SentMessage(List.of(),

@@ -6,8 +6,6 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import dev.synod.replay.result.Divergence;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
@@ -279,14 +277,14 @@ class SymmetryTest {
         Path module = Path.of("src", "test", "resources", "specs", "TwoPhase.tla");
         for (ReplayLimits limits : List.of(ALWAYS, NEVER)) {
             try (Replayer replayer = Replayer.ofModule(module).withLimits(limits)) {
-                SpecSession session = replayer.checker(header).open("trace", LoggedHeader.of(header));
-                assertThat(session.accept(LoggedEvent.of(event(1, "RMPrepare", Value.UNLOGGED)), 2)).isNull();
-                assertThat(session.accept(LoggedEvent.of(event(2, "RMPrepare", Value.UNLOGGED)), 3)).isNull();
+                SpecSession session = replayer.checker(header).open("trace", header);
+                assertThat(session.accept(event(1, "RMPrepare", Value.UNLOGGED), 2)).isNull();
+                assertThat(session.accept(event(2, "RMPrepare", Value.UNLOGGED), 3)).isNull();
                 assertThat(session.candidates()).isEqualTo(3);
-                assertThat(session.accept(LoggedEvent.of(event(3, "RMChooseToAbort", aborted(name))), 4)).isNull();
+                assertThat(session.accept(event(3, "RMChooseToAbort", aborted(name)), 4)).isNull();
                 assertThat(session.candidates()).isEqualTo(1);
                 String other = name.equals("r1") ? "r2" : "r1";
-                assertThat(session.accept(LoggedEvent.of(event(4, "RMChooseToAbort", aborted(other))), 5))
+                assertThat(session.accept(event(4, "RMChooseToAbort", aborted(other)), 5))
                         .isInstanceOf(Verdict.Diverged.class);
             }
         }

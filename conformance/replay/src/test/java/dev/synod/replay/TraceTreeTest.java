@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.replay.TraceTree.Outcome;
 import dev.synod.replay.source.SpecFolders;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEnding;
 import dev.synod.trace.TraceEnding.How;
 import dev.synod.trace.TraceEvent;
@@ -87,7 +85,7 @@ class TraceTreeTest {
         }
         TraceTree tree = new TraceTree();
         List<TraceTree.End> ends = traces.stream()
-                .map(t -> tree.add(LoggedHeader.of(t.header()), t.events().stream().map(LoggedEvent::of).toList(), t.ending())).toList();
+                .map(t -> tree.add(t.header(), t.events(), t.ending())).toList();
         Set<String> words = new HashSet<>();
 
         try (Replayer one = Replayer.of(new SpecFolders(List.of(REPOSITORY.resolve("specs"))));

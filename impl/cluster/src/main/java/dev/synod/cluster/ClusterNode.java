@@ -23,8 +23,8 @@ import dev.synod.runtime.trace.ValueEncoder;
 import dev.synod.runtime.trace.VectorClock;
 import dev.synod.runtime.values.NodeId;
 import dev.synod.runtime.values.RecordShape;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.Printable;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
 import dev.synod.trace.ValueJson;
 import java.io.IOException;
@@ -129,7 +129,7 @@ public final class ClusterNode<S extends Record, M> implements AutoCloseable {
     private volatile boolean recovering;
     private final List<Task<S, ?>> submitted = new ArrayList<>();
     private final List<StepEvent<S>> steps = new ArrayList<>();
-    private final List<LoggedEvent> events = new ArrayList<>();
+    private final List<TraceEvent> events = new ArrayList<>();
     private final List<Outgoing> outgoing = new ArrayList<>();
     /** Whether there are steps that wait to be committed, and until when. */
     private boolean waiting;

@@ -109,7 +109,7 @@ final class LocalCluster implements AutoCloseable {
     private Deque<TraceEvent> log(NodeId node) {
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         Ledger.export(folder(node.name()),
-                    TraceSink.withNetworks(ensemble, TraceSink.header(ensemble, Map.of("runtime", Value.of("cluster")))), node.name(), log);
+                    TraceSink.header(ensemble, Map.of("runtime", Value.of("cluster"))), node.name(), log);
         return events(log.toByteArray(), node.name());
     }
 

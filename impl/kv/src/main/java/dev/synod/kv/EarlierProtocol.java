@@ -44,7 +44,7 @@ final class EarlierProtocol {
     static TraceHeader header(TraceHeader present) {
         return new TraceHeader(SPEC, present.constants(), present.nullConstant(), present.self(), present.observed(), present.shared(),
                 present.hidden(), present.optional(), present.initial(), present.source(), present.sampled(), present.options(),
-                present.logsMessages());
+                present.networks());
     }
 
     /** Returns an earlier event as a step of {@code MultiPaxosUpgraded}. */

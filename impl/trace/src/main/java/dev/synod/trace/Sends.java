@@ -12,10 +12,11 @@ import org.jspecify.annotations.NullMarked;
  * @param failed      those of the messages for which the transport threw; they may be listed on an earlier line
  */
 @NullMarked
-record Sends(List<SentMessage> messages, boolean interrupted, List<SentMessage> failed) {
+public record Sends(List<SentMessage> messages, boolean interrupted, List<SentMessage> failed) {
     static final Sends NONE = new Sends(List.of(), false);
 
-    Sends {
+    /** Copies the lists. */
+    public Sends {
         messages = List.copyOf(messages);
         failed = List.copyOf(failed);
     }

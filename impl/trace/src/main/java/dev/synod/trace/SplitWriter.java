@@ -14,12 +14,12 @@ import java.util.Set;
  */
 public final class SplitWriter implements Closeable {
     private final Path folder;
-    private final LoggedHeader header;
+    private final TraceHeader header;
     private final Map<String, TraceWriter> writers = new LinkedHashMap<>();
     private final Set<String> names = new HashSet<>();
 
     /** @param folder where the traces go; created if need be, and traces of the same names are replaced */
-    public SplitWriter(Path folder, LoggedHeader header) {
+    public SplitWriter(Path folder, TraceHeader header) {
         this.folder = folder;
         this.header = header;
     }
@@ -29,7 +29,7 @@ public final class SplitWriter implements Closeable {
      *
      * @throws java.io.UncheckedIOException if the trace cannot be written
      */
-    public void write(LoggedEvent event) {
+    public void write(TraceEvent event) {
         TraceWriter writer = writers.computeIfAbsent(event.node(), node -> TraceWriter.to(file(node), header));
         writer.write(event.withN(writer.events() + 1));
     }

@@ -29,8 +29,7 @@ import java.util.stream.Stream;
  * @param sampled      whether nothing is known of a logged variable that an event does not give: it may have changed, also by
  *                     hidden actions. An event's {@code state} has {@link Value#UNLOGGED} for such a variable
  * @param options      where the trace starts, what its events leave open, and the skew of their times
- * @param logsMessages whether the trace is one with messages, which this type and {@link TraceEvent} leave out. A trace that is
- *                     made of such a header without its networks is never accepted; see {@link #withoutMessages}
+ * @param networks     where the specification keeps its messages; empty if the events' messages are not checked
  */
 public record TraceHeader(
         String spec,
@@ -45,13 +44,17 @@ public record TraceHeader(
         Map<String, Value> source,
         boolean sampled,
         HeaderOptions options,
-        boolean logsMessages) {
+        List<TraceNetwork> networks) {
 
     /** The format's name and version, the value of the header's {@code format}. */
     public static final String FORMAT = "synod-trace/1";
 
-    /** The key of the source that marks a trace whose messages were lost on the way through the types without messages. */
+    /** The key of the source that marks a stored copy of a trace that has lost its messages. */
     public static final String DROPPED_MESSAGES = "droppedMessages";
+
+    /** Why a trace that {@linkplain #hasDroppedMessages has dropped its messages} is not accepted, and what to do. */
+    public static final String DROPPED = "the trace's messages were dropped by a program that copied it, so a wrong one would go "
+            + "unnoticed. Copy the original trace again, or give up the check by removing " + DROPPED_MESSAGES + " from the header";
 
     /** Copies the collections; keeps their order. */
     public TraceHeader {
@@ -62,34 +65,34 @@ public record TraceHeader(
         shared = List.copyOf(shared);
         hidden = List.copyOf(hidden);
         optional = List.copyOf(optional);
+        networks = List.copyOf(networks);
         initial = Collections.unmodifiableMap(new LinkedHashMap<>(initial));
         source = Collections.unmodifiableMap(new LinkedHashMap<>(source));
     }
 
-    /** Returns this header for a copy that leaves out the messages on purpose, and can be accepted without them. */
-    public TraceHeader withoutMessages() {
-        return marked(false, false);
+    /** Returns this header with other networks. */
+    public TraceHeader withNetworks(List<TraceNetwork> others) {
+        return new TraceHeader(spec, constants, nullConstant, self, observed, shared, hidden, optional, initial, source, sampled,
+                options, others);
     }
 
-    /** Returns this header with {@link #logsMessages} set as given, and with or without {@link #DROPPED_MESSAGES}. */
-    TraceHeader marked(boolean logs, boolean dropped) {
-        if (logs == logsMessages && dropped == source.containsKey(DROPPED_MESSAGES)) {
-            return this;
-        }
+    /** Returns this header for a copy that leaves out the messages on purpose, and can be accepted without them. */
+    public TraceHeader withoutMessages() {
         Map<String, Value> account = new LinkedHashMap<>(source);
-        if (dropped) {
-            account.put(DROPPED_MESSAGES, Value.of(true));
-        } else {
-            account.remove(DROPPED_MESSAGES);
-        }
+        account.remove(DROPPED_MESSAGES);
         return new TraceHeader(spec, constants, nullConstant, self, observed, shared, hidden, optional, initial, account, sampled,
-                options, logs);
+                options, List.of());
+    }
+
+    /** Returns whether this is a stored copy of a trace, which has lost its messages without anybody having asked for that. */
+    public boolean hasDroppedMessages() {
+        return source.containsKey(DROPPED_MESSAGES);
     }
 
     /** Returns this header with other options. */
     public TraceHeader withOptions(HeaderOptions other) {
         return new TraceHeader(spec, constants, nullConstant, self, observed, shared, hidden, optional, initial, source, sampled,
-                other, logsMessages);
+                other, networks);
     }
 
     /** Returns whether an event of this trace says nothing of the other nodes' entries of observed variables. */
@@ -114,67 +117,71 @@ public record TraceHeader(
     public static TraceHeader of(String spec) {
         return new TraceHeader(
                 spec, Map.of(), null, null, List.of(), List.of(), List.of(), List.of(), Map.of(), Map.of(), false,
-                HeaderOptions.DEFAULT, false);
+                HeaderOptions.DEFAULT, List.of());
     }
 
     /** Returns this header with other constants. */
     public TraceHeader withConstants(Map<String, Value> values) {
         return new TraceHeader(spec, values, nullConstant, self, observed, shared, hidden, optional, initial, source, sampled,
-                options, logsMessages);
+                options, networks);
     }
 
     /** Returns this header with another constant for JSON {@code null}; null if there is none. */
     public TraceHeader withNullConstant(String constant) {
         return new TraceHeader(spec, constants, constant, self, observed, shared, hidden, optional, initial, source, sampled,
-                options, logsMessages);
+                options, networks);
     }
 
     /** Returns this header with another argument that is the acting node in every action; null if there is none. */
     public TraceHeader withSelf(String argument) {
         return new TraceHeader(spec, constants, nullConstant, argument, observed, shared, hidden, optional, initial, source, sampled,
-                options, logsMessages);
+                options, networks);
     }
 
     /** Returns this header for events that give these variables, each at its node. */
     public TraceHeader withObserved(List<String> variables) {
         return new TraceHeader(spec, constants, nullConstant, self, variables, shared, hidden, optional, initial, source, sampled,
-                options, logsMessages);
+                options, networks);
     }
 
     /** Returns this header with these variables logged whole. */
     public TraceHeader withShared(List<String> variables) {
         return new TraceHeader(spec, constants, nullConstant, self, observed, variables, hidden, optional, initial, source, sampled,
-                options, logsMessages);
+                options, networks);
     }
 
     /** Returns this header for a program that does not log these actions. */
     public TraceHeader withHidden(List<String> actions) {
         return new TraceHeader(spec, constants, nullConstant, self, observed, shared, actions, optional, initial, source, sampled,
-                options, logsMessages);
+                options, networks);
     }
 
     /** Returns this header with these actions as those that may stay undone for ever. */
     public TraceHeader withOptional(List<String> actions) {
         return new TraceHeader(spec, constants, nullConstant, self, observed, shared, hidden, actions, initial, source, sampled,
-                options, logsMessages);
+                options, networks);
     }
 
     /** Returns this header with these values in the initial state. */
     public TraceHeader withInitial(Map<String, Value> values) {
         return new TraceHeader(spec, constants, nullConstant, self, observed, shared, hidden, optional, values, source, sampled,
-                options, logsMessages);
+                options, networks);
     }
 
-    /** Returns this header with another account of where the trace comes from. */
+    /** Returns this header with another account of where the trace comes from. The mark of dropped messages stays. */
     public TraceHeader withSource(Map<String, Value> account) {
-        return new TraceHeader(spec, constants, nullConstant, self, observed, shared, hidden, optional, initial, account, sampled,
-                options, logsMessages);
+        Map<String, Value> marked = new LinkedHashMap<>(account);
+        if (hasDroppedMessages()) {
+            marked.put(DROPPED_MESSAGES, source.get(DROPPED_MESSAGES));
+        }
+        return new TraceHeader(spec, constants, nullConstant, self, observed, shared, hidden, optional, initial, marked, sampled,
+                options, networks);
     }
 
     /** Returns this header for events of which each says nothing of the variables that it does not give. */
     public TraceHeader asSampled() {
         return new TraceHeader(spec, constants, nullConstant, self, observed, shared, hidden, optional, initial, source, true,
-                options, logsMessages);
+                options, networks);
     }
 
     /** Returns the state of an event with all variables that the header lists: those that the event does not give may have any value. */

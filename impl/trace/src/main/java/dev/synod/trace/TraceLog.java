@@ -166,7 +166,7 @@ final class TraceLog implements TestTrace {
     private final WrittenValues lastValues;
     /** The times at which the reads began that are not in the queue yet. Such a read may be put before the events that come meanwhile. */
     private final Set<Long> openReads = new HashSet<>();
-    private final LoggedHeader firstHeader;
+    private final TraceHeader firstHeader;
     /** Whether the header gets the logged ids at the end. A trace with rows is read twice anyway, so its header stays. */
     private final boolean headerChanges;
     /** How many steps of each action were begun and have no outcome yet. */
@@ -205,7 +205,7 @@ final class TraceLog implements TestTrace {
         watch = TracerWatch.open(settings.header, path);
         headerChanges = !settings.logged.isEmpty() && settings.rows.isEmpty();
         TraceHeader declared = settings.logged.isEmpty() ? settings.header : LoggedConstant.declaredIn(settings.header, settings.logged);
-        firstHeader = LoggedHeader.of(declared).withNetworks(settings.networks);
+        firstHeader = declared.withNetworks(settings.networks);
         output = new TraceOutput(out, regular, headerChanges, watch.copy());
         readAtEnd = !settings.durable && out instanceof ByteArrayOutputStream;
         writer = new TraceWriter(output, firstHeader);
@@ -677,7 +677,7 @@ final class TraceLog implements TestTrace {
                 throw failure;
             }
             if (headerChanges) {
-                output.replace(firstHeader, firstHeader.withPlain(ids.addedTo(settings.header)));
+                output.replace(firstHeader, ids.addedTo(settings.header).withNetworks(settings.networks));
             }
             if (refused != null) {
                 throw new IllegalStateException("The trace is not complete: a step " + refused + ". It has no footer, so it will be treated"

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says where a specification keeps its messages, so that the {@linkplain LoggedEvent#sent messages of an event} are
+ * Says where a specification keeps its messages, so that the {@linkplain TraceEvent#sent messages of an event} are
  * compared with those that its action adds there. Immutable.
  *
  * <pre>{@code

@@ -74,7 +74,7 @@ final class TraceOutput extends OutputStream {
     }
 
     /** Replaces the header by a longer one. */
-    void replace(LoggedHeader written, LoggedHeader longer) {
+    void replace(TraceHeader written, TraceHeader longer) {
         int old = line(written).length;
         byte[] line = padded(line(longer), old);
         if (kept != null) {
@@ -117,7 +117,7 @@ final class TraceOutput extends OutputStream {
         return padded;
     }
 
-    private static byte[] line(LoggedHeader header) {
+    private static byte[] line(TraceHeader header) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         new TraceWriter(bytes, header).close();
         return bytes.toByteArray();

@@ -35,15 +35,10 @@ public final class TraceWriter implements Closeable {
      * @throws UncheckedIOException if the stream cannot be written
      */
     public TraceWriter(OutputStream out, TraceHeader header) {
-        this(out, LoggedHeader.of(header));
-    }
-
-    /** Writes a header with its networks; otherwise like {@link #TraceWriter(OutputStream, TraceHeader)}. */
-    public TraceWriter(OutputStream out, LoggedHeader header) {
         this.out = out instanceof BufferedOutputStream ? out : new BufferedOutputStream(out, BUFFER);
-        sampled = header.plain().sampled();
+        sampled = header.sampled();
         hasNetworks = !header.networks().isEmpty();
-        write(header.plain(), header.networks());
+        write(header);
     }
 
     /**
@@ -52,11 +47,6 @@ public final class TraceWriter implements Closeable {
      * @throws UncheckedIOException if the file cannot be written
      */
     public static TraceWriter to(Path file, TraceHeader header) {
-        return to(file, LoggedHeader.of(header));
-    }
-
-    /** Creates the file of a trace with networks; otherwise like {@link #to(Path, TraceHeader)}. */
-    public static TraceWriter to(Path file, LoggedHeader header) {
         try {
             Path folder = file.toAbsolutePath().getParent();
             if (folder != null) {
@@ -76,23 +66,15 @@ public final class TraceWriter implements Closeable {
     /**
      * Appends an event, under the number that it bears.
      *
-     * @throws IllegalArgumentException if its number is not the next one, or if the header {@link #hasNetworks}
+     * @throws IllegalArgumentException if its number is not the next one, or if the header {@link #hasNetworks} and the event does not
+     *                                  {@linkplain TraceEvent#logsMessages log its messages}
      * @throws UncheckedIOException     if the stream cannot be written
      */
     public void write(TraceEvent event) {
-        if (hasNetworks) {
-            throw new IllegalArgumentException("event " + event.n() + " is a TraceEvent, which has no messages, but the header names a "
-                    + "network. Write a LoggedEvent: from nextLogged(), or LoggedEvent.of(event) for a step that sends nothing");
+        if (hasNetworks && !event.logsMessages()) {
+            throw new IllegalArgumentException("event " + event.n() + " does not say which messages it sends, but the header names a "
+                    + "network. Call withSent(...) on it, with an empty list for a step that sends nothing");
         }
-        write(event, Sends.NONE);
-    }
-
-    /** Appends an event with its messages, under any header; otherwise like {@link #write(TraceEvent)}. */
-    public void write(LoggedEvent event) {
-        write(event.plain(), event.sends());
-    }
-
-    private void write(TraceEvent event, Sends sends) {
         if (finished) {
             throw new IllegalStateException("the trace is finished: its footer has been written");
         }
@@ -123,7 +105,9 @@ public final class TraceWriter implements Closeable {
         if (unlogged && !sampled) {
             names("unlogged", event.state().keySet().stream().filter(v -> event.state().get(v) == Value.UNLOGGED).toList());
         }
-        sends.writeTo(json);
+        if (event.logsMessages()) {
+            event.sends().writeTo(json);
+        }
         if (event.details() != EventDetails.NONE) {
             event.details().writeTo(json);
         }
@@ -286,7 +270,8 @@ public final class TraceWriter implements Closeable {
         }
     }
 
-    private void write(TraceHeader header, List<TraceNetwork> networks) {
+    private void write(TraceHeader header) {
+        List<TraceNetwork> networks = header.networks();
         json.startObject();
         text("format", TraceHeader.FORMAT);
         text("spec", header.spec());

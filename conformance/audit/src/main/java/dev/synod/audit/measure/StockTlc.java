@@ -102,7 +102,7 @@ public final class StockTlc {
         Answer[] answers = new Answer[traces.size()];
         List<Integer> rest = new ArrayList<>(IntStream.range(0, traces.size()).boxed().toList());
         while (!rest.isEmpty()) {
-            TlaModule module = converter.convertWithMessages("Traces", rest.stream().map(traces::get).toList());
+            TlaModule module = converter.convert("Traces", rest.stream().map(traces::get).toList());
             Run run = run(module);
             Explained explained = Explained.of(run.output(), rest.size());
             if (run.exit() == 0) {

@@ -12,10 +12,10 @@ import dev.synod.runtime.Mutant;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.values.NodeId;
 import dev.synod.spec.text.UnusableInputException;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEnding;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceWriter;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.TraceReader;
@@ -160,20 +160,20 @@ public record Evidence(String name, byte[] trace, TraceTree.Outcome outcome) {
      * @param events its events
      * @param ending how the run ended, or null if the trace does not say
      */
-    record Trace(LoggedHeader header, List<LoggedEvent> events, TraceEnding ending) {
+    record Trace(TraceHeader header, List<TraceEvent> events, TraceEnding ending) {
 
         /** Numbers the events anew, and says nothing of how the run ended. */
-        Trace(LoggedHeader header, List<LoggedEvent> events) {
+        Trace(TraceHeader header, List<TraceEvent> events) {
             this(header, IntStream.range(0, events.size()).mapToObj(i -> events.get(i).withN(i + 1)).toList(), null);
         }
 
         static Trace of(byte[] bytes) {
             try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(bytes), "a trace")) {
-                List<LoggedEvent> events = new ArrayList<>();
-                for (LoggedEvent event = reader.nextLogged(); event != null; event = reader.nextLogged()) {
+                List<TraceEvent> events = new ArrayList<>();
+                for (TraceEvent event = reader.next(); event != null; event = reader.next()) {
                     events.add(event);
                 }
-                return new Trace(reader.loggedHeader(), events, reader.ending());
+                return new Trace(reader.header(), events, reader.ending());
             }
         }
 

@@ -5,8 +5,6 @@ import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceTree;
 import dev.synod.runtime.MachineAction;
 import dev.synod.runtime.Parameter;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
@@ -61,7 +59,7 @@ final class TraceMutator {
             // Without clocks, which would contradict each other, and without messages, which would give a tampered step away.
             Trace whole = Trace.of(evidence.trace());
             Trace trace = new Trace(whole.header().withNetworks(List.of()), whole.first(LONGEST).events().stream()
-                    .map(e -> LoggedEvent.of(new TraceEvent(e.n(), e.node(), null, e.action(), e.args(), e.state()))).toList());
+                    .map(e -> new TraceEvent(e.n(), e.node(), null, e.action(), e.args(), e.state())).toList());
             tampering.extraChanges(evidence.name(), trace, done);
             tampering.repeats(evidence.name(), trace, done);
             tampering.tooEarly(evidence.name(), trace, done);
@@ -84,11 +82,11 @@ final class TraceMutator {
     }
 
     private static Trace withoutStates(Trace trace) {
-        return new Trace(LoggedHeader.of(trace.header().plain().withoutMessages().withObserved(List.of())), trace.events().stream()
-                .map(e -> LoggedEvent.of(new TraceEvent(e.n(), e.node(), null, e.action(), e.args(), Map.of()))).toList());
+        return new Trace(trace.header().withoutMessages().withObserved(List.of()), trace.events().stream()
+                .map(e -> new TraceEvent(e.n(), e.node(), null, e.action(), e.args(), Map.of())).toList());
     }
 
-    private boolean keep(String name, Trace header, List<LoggedEvent> events) {
+    private boolean keep(String name, Trace header, List<TraceEvent> events) {
         // What the specification has allowed a few times it may well allow always.
         if (attempts.merge(name, 1, Integer::sum) > ATTEMPTS_EACH) {
             return false;
@@ -105,13 +103,13 @@ final class TraceMutator {
     /** Makes for each action, and each variable that it leaves alone, an event in which the variable changes. */
     private void extraChanges(String name, Trace trace, Set<String> done) {
         Map<String, Set<Value>> seen = new HashMap<>();
-        for (LoggedEvent event : trace.events()) {
+        for (TraceEvent event : trace.events()) {
             event.state().forEach((v, value) -> seen.computeIfAbsent(v, k -> new LinkedHashSet<>()).add(value));
         }
         Map<String, Value> now = new HashMap<>();
         for (int i = 0; i < trace.events().size(); i++) {
-            LoggedEvent event = trace.events().get(i);
-            for (String variable : trace.header().plain().observed()) {
+            TraceEvent event = trace.events().get(i);
+            for (String variable : trace.header().observed()) {
                 String key = event.action() + " changes " + variable;
                 Value current = now.get(event.node() + " " + variable);
                 if (event.state().containsKey(variable) || done.contains(key)) {
@@ -121,7 +119,7 @@ final class TraceMutator {
                     if (!other.equals(current)) {
                         Map<String, Value> state = new LinkedHashMap<>(event.state());
                         state.put(variable, other);
-                        List<LoggedEvent> events = new ArrayList<>(trace.events().subList(0, i));
+                        List<TraceEvent> events = new ArrayList<>(trace.events().subList(0, i));
                         events.add(event.withState(state));
                         if (keep(name + ", tampered: " + key, trace, events)) {
                             done.add(key);
@@ -136,15 +134,15 @@ final class TraceMutator {
 
     /** Repeats an action directly after another one at the same node, for each pair of actions. */
     private void repeats(String name, Trace trace, Set<String> done) {
-        Map<String, Map<String, LoggedEvent>> latest = new LinkedHashMap<>();
+        Map<String, Map<String, TraceEvent>> latest = new LinkedHashMap<>();
         for (int i = 0; i < trace.events().size(); i++) {
-            LoggedEvent event = trace.events().get(i);
-            Map<String, LoggedEvent> here = latest.computeIfAbsent(event.node(), n -> new LinkedHashMap<>());
+            TraceEvent event = trace.events().get(i);
+            Map<String, TraceEvent> here = latest.computeIfAbsent(event.node(), n -> new LinkedHashMap<>());
             here.put(event.action(), event);
-            for (LoggedEvent again : here.values()) {
+            for (TraceEvent again : here.values()) {
                 String key = again.action() + " again after " + event.action();
                 if (!done.contains(key)) {
-                    List<LoggedEvent> events = new ArrayList<>(trace.events().subList(0, i + 1));
+                    List<TraceEvent> events = new ArrayList<>(trace.events().subList(0, i + 1));
                     events.add(again);
                     if (keep(name + ", tampered: " + key, trace, events)) {
                         done.add(key);
@@ -156,14 +154,14 @@ final class TraceMutator {
 
     /** Moves an action forward to directly after an earlier one at the same node, for each pair of actions. */
     private void tooEarly(String name, Trace trace, Set<String> done) {
-        Map<String, Map<String, LoggedEvent>> first = new LinkedHashMap<>();
+        Map<String, Map<String, TraceEvent>> first = new LinkedHashMap<>();
         for (int i = trace.events().size() - 1; i >= 0; i--) {
-            LoggedEvent event = trace.events().get(i);
-            Map<String, LoggedEvent> later = first.computeIfAbsent(event.node(), n -> new LinkedHashMap<>());
-            for (LoggedEvent early : later.values()) {
+            TraceEvent event = trace.events().get(i);
+            Map<String, TraceEvent> later = first.computeIfAbsent(event.node(), n -> new LinkedHashMap<>());
+            for (TraceEvent early : later.values()) {
                 String key = early.action() + " already after " + event.action();
                 if (!done.contains(key)) {
-                    List<LoggedEvent> events = new ArrayList<>(trace.events().subList(0, i + 1));
+                    List<TraceEvent> events = new ArrayList<>(trace.events().subList(0, i + 1));
                     events.add(early);
                     if (keep(name + ", tampered: " + key, trace, events)) {
                         done.add(key);
@@ -176,21 +174,21 @@ final class TraceMutator {
 
     /** Repeats an action directly after another one, but at the other's node, for each pair of actions. */
     private void elsewhere(String name, Trace trace, Set<String> done) {
-        String self = trace.header().plain().self();
+        String self = trace.header().self();
         if (self == null) {
             return;
         }
-        Map<String, LoggedEvent> latest = new LinkedHashMap<>();
+        Map<String, TraceEvent> latest = new LinkedHashMap<>();
         for (int i = 0; i < trace.events().size(); i++) {
-            LoggedEvent event = trace.events().get(i);
-            for (LoggedEvent other : latest.values()) {
+            TraceEvent event = trace.events().get(i);
+            for (TraceEvent other : latest.values()) {
                 String key = other.action() + " of another after " + event.action();
                 if (!other.node().equals(event.node()) && event.args().containsKey(self) && other.args().containsKey(self)
                         && !done.contains(key)) {
                     Map<String, Value> args = new LinkedHashMap<>(other.args());
                     args.put(self, event.args().get(self));
-                    List<LoggedEvent> events = new ArrayList<>(trace.events().subList(0, i + 1));
-                    events.add(LoggedEvent.of(new TraceEvent(other.n(), event.node(), null, other.action(), args, other.state())));
+                    List<TraceEvent> events = new ArrayList<>(trace.events().subList(0, i + 1));
+                    events.add(new TraceEvent(other.n(), event.node(), null, other.action(), args, other.state()));
                     if (keep(name + ", tampered: " + key, trace, events)) {
                         done.add(key);
                     }
@@ -208,12 +206,12 @@ final class TraceMutator {
         Map<String, Set<String>> arguments = new LinkedHashMap<>();
         trace.events().forEach(event -> arguments.putIfAbsent(event.action(), event.args().keySet()));
         for (int i = 0; i < trace.events().size(); i++) {
-            LoggedEvent event = trace.events().get(i);
+            TraceEvent event = trace.events().get(i);
             for (Map.Entry<String, Set<String>> other : arguments.entrySet()) {
                 String key = event.action() + " taken for " + other.getKey();
                 if (!other.getKey().equals(event.action()) && other.getValue().equals(event.args().keySet()) && !done.contains(key)) {
-                    List<LoggedEvent> events = new ArrayList<>(trace.events().subList(0, i));
-                    events.add(LoggedEvent.of(new TraceEvent(event.n(), event.node(), null, other.getKey(), event.args(), Map.of())));
+                    List<TraceEvent> events = new ArrayList<>(trace.events().subList(0, i));
+                    events.add(new TraceEvent(event.n(), event.node(), null, other.getKey(), event.args(), Map.of()));
                     if (keep(name + ", tampered: " + key, trace, events)) {
                         done.add(key);
                     }
@@ -225,14 +223,14 @@ final class TraceMutator {
     /** Makes for each action an honest step of a node that has just become a traitor, which takes none any more. */
     private void afterTreason(String name, Trace trace, MachineAction<?> treason, Set<String> done) {
         for (int i = 0; i < trace.events().size() && !trace.events().get(i).action().equals(treason.name()); i++) {
-            LoggedEvent event = trace.events().get(i);
+            TraceEvent event = trace.events().get(i);
             String key = event.action() + " of a traitor";
             if (!done.contains(key)) {
                 Map<String, Value> args = new LinkedHashMap<>();
                 treason.parameters().forEach(parameter -> args.put(parameter.name(),
                         parameter.kind() == Parameter.Kind.SAID ? new Value.Fun(List.of()) : Value.of(event.node())));
-                List<LoggedEvent> events = new ArrayList<>(trace.events().subList(0, i));
-                events.add(LoggedEvent.of(new TraceEvent(event.n(), event.node(), null, treason.name(), args, Map.of())));
+                List<TraceEvent> events = new ArrayList<>(trace.events().subList(0, i));
+                events.add(new TraceEvent(event.n(), event.node(), null, treason.name(), args, Map.of()));
                 events.add(event);
                 if (keep(name + ", tampered: " + key, trace, events)) {
                     done.add(key);
@@ -244,7 +242,7 @@ final class TraceMutator {
     /** Makes for each number in an action's arguments an event in which it is one less, and one in which it is one more. */
     private void otherNumbers(String name, Trace trace, Set<String> done) {
         for (int i = 0; i < trace.events().size(); i++) {
-            LoggedEvent event = trace.events().get(i);
+            TraceEvent event = trace.events().get(i);
             for (Map.Entry<String, Value> argument : event.args().entrySet()) {
                 for (Renumbered other : renumbered(argument.getKey(), argument.getValue())) {
                     String key = event.action() + " with " + other.what();
@@ -280,7 +278,7 @@ final class TraceMutator {
     private void otherMessages(String name, Trace trace, Set<String> done) {
         Set<Value.Rec> records = new LinkedHashSet<>();
         for (int i = 0; i < trace.events().size(); i++) {
-            LoggedEvent event = trace.events().get(i);
+            TraceEvent event = trace.events().get(i);
             event.args().values().stream().filter(Value.Rec.class::isInstance)
                     .forEach(v -> records.add((Value.Rec) v));
             for (Map.Entry<String, Value> argument : event.args().entrySet()) {
@@ -300,11 +298,11 @@ final class TraceMutator {
 
     /** Keeps the trace up to that event, in which the argument is another. */
     private void keep(String name, Trace trace, int i, String argument, Value other, String key, Set<String> done) {
-        LoggedEvent event = trace.events().get(i);
+        TraceEvent event = trace.events().get(i);
         Map<String, Value> args = new LinkedHashMap<>(event.args());
         args.put(argument, other);
-        List<LoggedEvent> events = new ArrayList<>(trace.events().subList(0, i));
-        events.add(LoggedEvent.of(new TraceEvent(event.n(), event.node(), null, event.action(), args, event.state())));
+        List<TraceEvent> events = new ArrayList<>(trace.events().subList(0, i));
+        events.add(new TraceEvent(event.n(), event.node(), null, event.action(), args, event.state()));
         if (keep(name + ", tampered: " + key, trace, events)) {
             done.add(key);
         }
@@ -318,7 +316,7 @@ final class TraceMutator {
         Set<Value> results = new LinkedHashSet<>();
         Set<Value> elements = new LinkedHashSet<>();
         for (int i = 0; i < trace.events().size(); i++) {
-            LoggedEvent event = trace.events().get(i);
+            TraceEvent event = trace.events().get(i);
             for (Map.Entry<String, Value> argument : event.args().entrySet()) {
                 String key = event.action() + ", " + argument.getKey();
                 List<Value.Entry> entries = new ArrayList<>();
@@ -396,8 +394,8 @@ final class TraceMutator {
         }
         for (int i = 0; i < RANDOM_EACH; i++) {
             int at = 1 + random.nextInt(trace.events().size() - 1);
-            LoggedEvent event = trace.events().get(at);
-            List<LoggedEvent> events = new ArrayList<>(trace.events());
+            TraceEvent event = trace.events().get(at);
+            List<TraceEvent> events = new ArrayList<>(trace.events());
             String what;
             switch (random.nextInt(4)) {
                 case 0 -> {
@@ -435,7 +433,7 @@ final class TraceMutator {
         }
     }
 
-    private static Set<Long> numbers(LoggedEvent event) {
+    private static Set<Long> numbers(TraceEvent event) {
         Set<Long> found = new TreeSet<>();
         mapped(event, v -> {
             if (v instanceof Value.Int i) {
@@ -446,7 +444,7 @@ final class TraceMutator {
         return found;
     }
 
-    private static Set<String> strings(List<LoggedEvent> events) {
+    private static Set<String> strings(List<TraceEvent> events) {
         Set<String> found = new TreeSet<>();
         events.forEach(event -> mapped(event, v -> {
             if (v instanceof Value.Str s) {
@@ -457,9 +455,9 @@ final class TraceMutator {
         return found;
     }
 
-    private static LoggedEvent mapped(LoggedEvent event, UnaryOperator<Value> leaf) {
-        return LoggedEvent.of(new TraceEvent(event.n(), event.node(), event.clock(), event.action(), mapped(event.args(), leaf),
-                mapped(event.state(), leaf)));
+    private static TraceEvent mapped(TraceEvent event, UnaryOperator<Value> leaf) {
+        return new TraceEvent(event.n(), event.node(), event.clock(), event.action(), mapped(event.args(), leaf),
+                mapped(event.state(), leaf));
     }
 
     private static Map<String, Value> mapped(Map<String, Value> values, UnaryOperator<Value> leaf) {

@@ -1,8 +1,6 @@
 package dev.synod.explore.oracle;
 
 import dev.synod.replay.convert.LoggedTrace;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceNetwork;
@@ -68,14 +66,14 @@ enum Mutation {
 
     /** The trace, changed at random; perhaps unchanged, where there is nothing to change. */
     LoggedTrace apply(LoggedTrace trace, SplittableRandom random) {
-        List<LoggedEvent> events = new ArrayList<>(trace.events());
-        TraceHeader header = trace.header().plain();
+        List<TraceEvent> events = new ArrayList<>(trace.events());
+        TraceHeader header = trace.header();
         List<TraceNetwork> networks = trace.header().networks();
         if (events.isEmpty()) {
             return trace;
         }
         int at = random.nextInt(events.size());
-        LoggedEvent e = events.get(at);
+        TraceEvent e = events.get(at);
         switch (this) {
             case VALUE_FLIPPED -> {
                 at = from(events, at, x -> !x.state().isEmpty());
@@ -136,7 +134,7 @@ enum Mutation {
                 Set<String> nodes = new LinkedHashSet<>();
                 events.forEach(x -> nodes.add(x.node()));
                 nodes.add("nobody");
-                events.set(at, LoggedEvent.of(new TraceEvent(e.n(), pick(nodes, random), e.clock(), e.action(), e.args(), e.state())));
+                events.set(at, new TraceEvent(e.n(), pick(nodes, random), e.clock(), e.action(), e.args(), e.state()).withSent(List.of()));
             }
             case STATE_ENTRY_DROPPED -> {
                 at = from(events, at, x -> !x.state().isEmpty());
@@ -207,7 +205,7 @@ enum Mutation {
         for (int i = 0; i < events.size(); i++) {
             events.set(i, events.get(i).withN(i + 1));
         }
-        return new LoggedTrace(trace.name() + " " + name() + "@" + (at + 1), LoggedHeader.of(header).withNetworks(networks), events);
+        return new LoggedTrace(trace.name() + " " + name() + "@" + (at + 1), header.withNetworks(networks), events);
     }
 
     /** The trace without clocks, so that nothing but its specification can refuse it. */
@@ -216,16 +214,16 @@ enum Mutation {
                 trace.events().stream().map(Mutation::withoutClock).toList());
     }
 
-    private static LoggedEvent withoutClock(LoggedEvent e) {
-        return LoggedEvent.of(new TraceEvent(e.n(), e.node(), null, e.action(), e.args(), e.state()));
+    private static TraceEvent withoutClock(TraceEvent e) {
+        return new TraceEvent(e.n(), e.node(), null, e.action(), e.args(), e.state()).withSent(List.of());
     }
 
-    private static LoggedEvent withArgs(LoggedEvent e, Map<String, Value> args) {
-        return LoggedEvent.of(new TraceEvent(e.n(), e.node(), e.clock(), e.action(), args, e.state()));
+    private static TraceEvent withArgs(TraceEvent e, Map<String, Value> args) {
+        return new TraceEvent(e.n(), e.node(), e.clock(), e.action(), args, e.state()).withSent(List.of());
     }
 
-    private static LoggedEvent withAction(LoggedEvent e, String action) {
-        return LoggedEvent.of(new TraceEvent(e.n(), e.node(), e.clock(), action, e.args(), e.state()));
+    private static TraceEvent withAction(TraceEvent e, String action) {
+        return new TraceEvent(e.n(), e.node(), e.clock(), action, e.args(), e.state()).withSent(List.of());
     }
 
     private static Map<String, Value> with(Map<String, Value> map, String key, Value value) {
@@ -234,7 +232,7 @@ enum Mutation {
         return changed;
     }
 
-    private static int from(List<LoggedEvent> events, int at, java.util.function.Predicate<LoggedEvent> wanted) {
+    private static int from(List<TraceEvent> events, int at, java.util.function.Predicate<TraceEvent> wanted) {
         for (int i = 0; i < events.size(); i++) {
             int j = (at + i) % events.size();
             if (wanted.test(events.get(j))) {
@@ -244,9 +242,9 @@ enum Mutation {
         return at;
     }
 
-    private static Map<String, List<Value>> pool(List<LoggedEvent> events, boolean arguments) {
+    private static Map<String, List<Value>> pool(List<TraceEvent> events, boolean arguments) {
         Map<String, List<Value>> pool = new LinkedHashMap<>();
-        for (LoggedEvent e : events) {
+        for (TraceEvent e : events) {
             Map<String, Value> values = arguments ? e.args() : e.state();
             if (values != null) {
                 values.forEach((name, value) -> pool.computeIfAbsent(name, n -> new ArrayList<>()).add(value));

@@ -23,7 +23,7 @@ import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.spec.manifest.ModuleScan;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceWriter;
 import dev.synod.trace.reader.TraceReader;
@@ -181,7 +181,7 @@ public class OracleTest {
         try (Replayer replayer = Replayer.of(SpecFolders.near(folder))) {
             recorded(replayer, folder, most, constants -> true, cases, tally);
         }
-        Path spec = SpecFolders.near(folder).module(cases.values().iterator().next().get(0).read().header().plain().spec());
+        Path spec = SpecFolders.near(folder).module(cases.values().iterator().next().get(0).read().header().spec());
         judged(new StockTlc(spec, Duration.ofMinutes(5)).brief(), cases, Integer.MAX_VALUE, tally);
         System.out.println(folder.getFileName() + ": " + tally);
         return tally;
@@ -205,7 +205,7 @@ public class OracleTest {
             } catch (TraceFormatException malformed) {
                 continue;
             }
-            String own = trace.header().plain().constants().toString();
+            String own = trace.header().constants().toString();
             if (!constants.test(own)) {
                 continue;
             }
@@ -294,7 +294,7 @@ public class OracleTest {
     }
 
     private static LoggedTrace without(String action, LoggedTrace trace) {
-        List<LoggedEvent> events = new ArrayList<>();
+        List<TraceEvent> events = new ArrayList<>();
         trace.events().stream().filter(e -> !action.equals(e.action()))
                 .forEach(e -> events.add(e.withN(events.size() + 1).withClock(null)));
         return new LoggedTrace(trace.name(), trace.header(), events);
@@ -336,10 +336,11 @@ public class OracleTest {
         List<LoggedTrace> traces = new ArrayList<>();
         for (int i = 0; i < 80; i++) {
             // Not every seventh: those have five priests, and a module holds traces with the same constants.
-            LoggedTrace trace = withoutMessages(simulated(SYNOD, 9, 7 * i + 1, random));
+            // The encoding by hand has no check of messages; SendsOracleTest compares that.
+            LoggedTrace trace = simulated(SYNOD, 9, 7 * i + 1, random).withoutMessages();
             traces.add(i % 4 == 0 ? trace : mutations.get(i % mutations.size()).apply(trace, random));
         }
-        TlaModule converted = tlc.converter().convertWithMessages("Traces", traces);
+        TlaModule converted = tlc.converter().convert("Traces", traces);
         StockTlc.Run machine = tlc.run(converted);
         StockTlc.Run hand = tlc.run(converted, SynodByHand.module(converted));
         assertThat(List.of(machine.exit(), hand.exit())).as("exit status").containsOnly(0);
@@ -348,12 +349,6 @@ public class OracleTest {
         assertThat(IntStream.range(0, traces.size())
                         .filter(i -> explained.get(i) < traces.get(i).events().size()))
                 .hasSizeBetween(10, 60);
-    }
-
-    /** The encoding by hand has no check of messages; {@link SendsOracleTest} compares that. */
-    private static LoggedTrace withoutMessages(LoggedTrace trace) {
-        return new LoggedTrace(trace.name(), trace.header().withNetworks(List.of()),
-                trace.events().stream().map(event -> LoggedEvent.of(event.plain())).toList());
     }
 
     /** What was compared. */
@@ -489,7 +484,7 @@ public class OracleTest {
             LoggedTrace read;
             try {
                 read = LoggedTrace.read(TraceReader.of(new ByteArrayInputStream(text), trace.name()));
-                converter.convertWithMessages("Traces", List.of(read));
+                converter.convert("Traces", List.of(read));
             } catch (TraceFormatException | SpecException e) {
                 tally.refused++;
                 if (engine.verdict() instanceof Verdict.Ok) {
@@ -501,7 +496,7 @@ public class OracleTest {
             if (broken) {
                 breaking.add(one);
             } else {
-                cases.computeIfAbsent(read.header().plain().constants().toString(), c -> new ArrayList<>()).add(one);
+                cases.computeIfAbsent(read.header().constants().toString(), c -> new ArrayList<>()).add(one);
             }
         }
         ways.values().forEach(Replayer::close);
@@ -544,7 +539,7 @@ public class OracleTest {
     private static boolean isHiddenFromTlc(StockTlc tlc, Case one, Answer answer) {
         return one.engine().verdict() instanceof Verdict.Diverged diverged && !answer.error() && answer.explained() > one.engine().events()
                 && Explainer.MESSAGES.equals(diverged.divergence().closest().conjunct())
-                && tlc.converter().convertWithMessages("T", List.of(one.read())).warnings().stream().anyMatch(warning ->
+                && tlc.converter().convert("T", List.of(one.read())).warnings().stream().anyMatch(warning ->
                         warning.startsWith("TLC compares only the states") && warning.contains(diverged.divergence().event().action()));
     }
 

@@ -3,7 +3,7 @@ package dev.synod.explore.oracle;
 import dev.synod.audit.measure.StockTlc;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.convert.Explained;
-import dev.synod.replay.convert.SpecTrace;
+import dev.synod.replay.convert.LoggedTrace;
 import dev.synod.replay.convert.TlaConverter;
 import dev.synod.replay.convert.TlaModule;
 import dev.synod.replay.result.ReplayResult;
@@ -92,8 +92,8 @@ public final class ReplayBenchmark {
     }
 
     private static double seconds(StockTlc tlc, Path spec, byte[] text, boolean byHand) {
-        SpecTrace read = SpecTrace.read(TraceReader.of(new ByteArrayInputStream(text), "benchmark"));
-        SpecTrace trace = new SpecTrace(read.name(), read.header().withoutMessages(), read.events());
+        LoggedTrace read = LoggedTrace.read(TraceReader.of(new ByteArrayInputStream(text), "benchmark"));
+        LoggedTrace trace = read.withoutMessages();
         TlaModule traces = TlaConverter.of(spec, List.of()).convert("Traces", List.of(trace));
         StockTlc.Run run = byHand ? tlc.run(traces, SynodByHand.module(traces)) : tlc.run(traces);
         int explained = Explained.of(run.output(), 1).events(0);

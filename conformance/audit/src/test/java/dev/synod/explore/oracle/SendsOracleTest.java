@@ -11,8 +11,6 @@ import dev.synod.replay.convert.TlaModule;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.simulation.Simulation;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.SentMessage;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
@@ -47,9 +45,9 @@ class SendsOracleTest {
     private static final List<Value> NODES = List.of(Value.of("a"), Value.of("b"), Value.of("c"));
 
     private static LoggedTrace withFault(LoggedTrace trace, List<Value> nodes, Random random) {
-        List<LoggedEvent> events = new ArrayList<>(trace.events());
-        List<LoggedEvent> sending = events.stream().filter(event -> !event.sent().isEmpty()).toList();
-        LoggedEvent event = sending.get(random.nextInt(sending.size()));
+        List<TraceEvent> events = new ArrayList<>(trace.events());
+        List<TraceEvent> sending = events.stream().filter(event -> !event.sent().isEmpty()).toList();
+        TraceEvent event = sending.get(random.nextInt(sending.size()));
         List<SentMessage> sent = new ArrayList<>(event.sent());
         SentMessage first = sent.get(0);
         switch (random.nextInt(5)) {
@@ -80,7 +78,7 @@ class SendsOracleTest {
                         .events());
             }
         }
-        TlaModule module = TlaConverter.of(spec, List.of()).convertWithMessages("T", traces);
+        TlaModule module = TlaConverter.of(spec, List.of()).convert("T", traces);
         StockTlc.Run run = new StockTlc(spec, Duration.ofMinutes(2)).brief().run(module);
         assertThat(run.exit()).as(String.join("\n", run.output())).isZero();
         List<String> weaker = module.warnings().stream().filter(warning -> warning.startsWith("TLC compares only the states"))
@@ -100,17 +98,16 @@ class SendsOracleTest {
                 Value.rec(Map.of("type", Value.of("Note"), "k", Value.of(k))));
     }
 
-    private static void add(List<LoggedEvent> events, String action, Map<String, Value> args, SentMessage... sent) {
-        events.add(LoggedEvent.of(new TraceEvent(events.size() + 1, "a", null, action, args, Map.of()))
+    private static void add(List<TraceEvent> events, String action, Map<String, Value> args, SentMessage... sent) {
+        events.add(new TraceEvent(events.size() + 1, "a", null, action, args, Map.of())
                 .withSent(List.of(sent)));
     }
 
     @Test
     void onNetworksOfEveryShape() {
-        LoggedHeader header = LoggedHeader
-                .of(TraceHeader.of("Channels").withConstants(Map.of("Node", Value.set(NODES))).withSelf("p"))
+        TraceHeader header = TraceHeader.of("Channels").withConstants(Map.of("Node", Value.set(NODES))).withSelf("p")
                 .withNetworks(List.of("pool", "bag", "fifo", "inbox", "parts").stream().map(TraceNetwork::of).toList());
-        List<LoggedEvent> events = new ArrayList<>();
+        List<TraceEvent> events = new ArrayList<>();
         add(events, "Two", Map.of("q", Value.of("b")), note(1, "b"), note(2, "b"));
         add(events, "Two", Map.of("q", Value.of("a")), note(1, "a"), note(2, "a"));
         add(events, "Rotate", Map.of(), note(1, "a"));
@@ -127,12 +124,11 @@ class SendsOracleTest {
 
     @Test
     void onUnusualKeysAndOnActionsThatTake() {
-        LoggedHeader header = LoggedHeader
-                .of(TraceHeader.of("Links").withConstants(Map.of("Node", Value.set(NODES))).withSelf("p"))
+        TraceHeader header = TraceHeader.of("Links").withConstants(Map.of("Node", Value.set(NODES))).withSelf("p")
                 .withNetworks(List.of("link", "wire", "server", "counted", "inbox").stream().map(TraceNetwork::of)
                         .toList());
         Value server = Value.tup(List.of(Value.of("S"), Value.of(2)));
-        List<LoggedEvent> events = new ArrayList<>();
+        List<TraceEvent> events = new ArrayList<>();
         add(events, "Link", Map.of("q", Value.of("b")), note(1, "b"));
         add(events, "Wire", Map.of("q", Value.of("c")), note(1, "c"));
         add(events, "Serve", Map.of(), new SentMessage(List.of(server), note(1).message()));
@@ -150,7 +146,7 @@ class SendsOracleTest {
         Simulation.of(Algorithms.all().stream().filter(one -> one.name().equals(algorithm)).findFirst().orElseThrow())
                 .nodes(3).seed(SEED).steps(20).record(out);
         LoggedTrace trace = LoggedTrace.read(TraceReader.of(new ByteArrayInputStream(out.toByteArray()), "run"));
-        compare(SpecFolders.near(Path.of("")).module(trace.header().plain().spec()), trace,
+        compare(SpecFolders.near(Path.of("")).module(trace.header().spec()), trace,
                 List.of(Value.of("p1"), Value.of("p2")), 12);
     }
 }

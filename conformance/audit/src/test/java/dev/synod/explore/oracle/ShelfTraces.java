@@ -1,8 +1,6 @@
 package dev.synod.explore.oracle;
 
 import dev.synod.replay.convert.LoggedTrace;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
@@ -21,7 +19,7 @@ final class ShelfTraces {
     private final SplittableRandom random;
     private final Map<Integer, String> shelf = new TreeMap<>();
     private final Map<String, Integer> count = new TreeMap<>(Map.of("ann", 0, "bob", 0));
-    private final List<LoggedEvent> events = new ArrayList<>();
+    private final List<TraceEvent> events = new ArrayList<>();
     private final boolean observesShelf;
     private final boolean observesLast;
     private final boolean hidesDust;
@@ -56,7 +54,7 @@ final class ShelfTraces {
         TraceHeader header = TraceHeader.of("shelf/Shelf").withConstants(constants).withNullConstant("NOBODY")
                 .withObserved(List.of("count")).withShared(shared)
                 .withHidden(hidesDust ? List.of("Settle") : List.of());
-        return new LoggedTrace(name, LoggedHeader.of(header), events);
+        return new LoggedTrace(name, header, events);
     }
 
     private void step() {
@@ -137,7 +135,7 @@ final class ShelfTraces {
         }
         Map<String, Value> given = new LinkedHashMap<>(args);
         given.keySet().removeIf(a -> random.nextInt(4) == 0);
-        events.add(LoggedEvent.of(new TraceEvent(events.size() + 1, clerk, null, random.nextInt(5) == 0 ? null : action,
-                random.nextInt(6) == 0 ? null : given, logged)));
+        events.add(new TraceEvent(events.size() + 1, clerk, null, random.nextInt(5) == 0 ? null : action,
+                random.nextInt(6) == 0 ? null : given, logged));
     }
 }

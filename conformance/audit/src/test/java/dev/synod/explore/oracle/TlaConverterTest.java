@@ -7,7 +7,6 @@ import dev.synod.audit.measure.StockTlc;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.convert.Explained;
 import dev.synod.replay.convert.LoggedTrace;
-import dev.synod.replay.convert.SpecTrace;
 import dev.synod.replay.convert.TlaConverter;
 import dev.synod.replay.convert.TlaModule;
 import dev.synod.replay.result.ReplayResult;
@@ -47,18 +46,18 @@ class TlaConverterTest {
                         + definitions + "\n====\n");
     }
 
-    private static SpecTrace trace(TraceEvent... events) {
+    private static LoggedTrace trace(TraceEvent... events) {
         TraceHeader header = TraceHeader.of("M")
                 .withConstants(Map.of("Node", Value.set(List.of(Value.of("a"), Value.of("b"))))).withSelf("n")
                 .withObserved(List.of("x"));
-        return new SpecTrace("t", header, List.of(events));
+        return new LoggedTrace("t", header, List.of(events));
     }
 
     private static TraceEvent add(long n, String node, Map<String, Value> args, long x) {
         return new TraceEvent(n, node, null, "Add", args, Map.of("x", Value.of(x)));
     }
 
-    private static TraceReader source(SpecTrace trace) {
+    private static TraceReader source(LoggedTrace trace) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         TraceWriter writer = new TraceWriter(out, trace.header());
         trace.events().forEach(writer::write);
@@ -66,7 +65,7 @@ class TlaConverterTest {
         return TraceReader.of(new ByteArrayInputStream(out.toByteArray()), trace.name());
     }
 
-    private List<Integer> explained(Path spec, SpecTrace... traces) {
+    private List<Integer> explained(Path spec, LoggedTrace... traces) {
         TlaModule module = TlaConverter.of(spec, List.of()).convert("T", List.of(traces));
         StockTlc.Run run = new StockTlc(spec, Duration.ofMinutes(1)).brief().run(module);
         assertThat(run.exit()).as(String.join("\n", run.output())).isZero();
@@ -115,7 +114,7 @@ class TlaConverterTest {
     }
 
     /** An event of Endless.tla at a: the action, its arguments but the node, and the value that it sets. */
-    private static SpecTrace event(String action, Map<String, Value> args, Value x) {
+    private static LoggedTrace event(String action, Map<String, Value> args, Value x) {
         return trace(new TraceEvent(1, "a", null, action, args, Map.of("x", x)));
     }
 
@@ -124,7 +123,7 @@ class TlaConverterTest {
     }
 
     /** For each action of Endless.tla arguments that are in its sets, and such that are not. */
-    private static void endlessTraces(List<SpecTrace> good, List<SpecTrace> bad) {
+    private static void endlessTraces(List<LoggedTrace> good, List<LoggedTrace> bad) {
         Value two = Value.of(2);
         Value none = Value.of(-2);
         Value word = Value.of("\"a\\b");
@@ -140,7 +139,7 @@ class TlaConverterTest {
         bad.add(event("Note", Map.of("r", Value.rec(Map.of("a", two))), Value.rec(Map.of("a", two))));
         for (Value v : List.of(two, none)) {
             boolean natural = v == two;
-            List<SpecTrace> to = natural ? good : bad;
+            List<LoggedTrace> to = natural ? good : bad;
             Value f = Value.rec(Map.of("a", v, "b", two));
             to.add(event("Map", Map.of("f", f), f));
             Value q = Value.set(List.of(Value.of(70_000), v));
@@ -182,15 +181,15 @@ class TlaConverterTest {
     @Tag("sweep")
     void valuesThatEventsGiveAreAskedForMembershipOfAnySet() throws IOException {
         Path spec = endless(folder);
-        List<SpecTrace> good = new ArrayList<>();
-        List<SpecTrace> bad = new ArrayList<>();
+        List<LoggedTrace> good = new ArrayList<>();
+        List<LoggedTrace> bad = new ArrayList<>();
         endlessTraces(good, bad);
-        List<SpecTrace> all = new ArrayList<>(good);
+        List<LoggedTrace> all = new ArrayList<>(good);
         all.addAll(bad);
         List<Integer> expected = new ArrayList<>(Collections.nCopies(good.size(), 1));
         expected.addAll(Collections.nCopies(bad.size(), 0));
         assertThat(TlaConverter.of(spec, List.of()).convert("T", all).warnings()).isEmpty();
-        assertThat(explained(spec, all.toArray(SpecTrace[]::new))).isEqualTo(expected);
+        assertThat(explained(spec, all.toArray(LoggedTrace[]::new))).isEqualTo(expected);
         try (Replayer replayer = Replayer.ofModule(spec)) {
             assertThat(all.stream().map(t -> (int) replayer.replay(source(t)).events())).isEqualTo(expected);
         }
@@ -201,7 +200,7 @@ class TlaConverterTest {
     @Test
     void valuesThatEventsDoNotGiveAreWarnedOf() throws IOException {
         Path spec = endless(folder);
-        List<SpecTrace> all = new ArrayList<>();
+        List<LoggedTrace> all = new ArrayList<>();
         endlessTraces(all, all);
         // TLC would have to go through all subsets, or compare domains of numbers with those of strings.
         all.removeIf(t -> List.of("Large", "Many", "Map", "null").contains(t.events().get(0).action() + ""));
@@ -209,14 +208,14 @@ class TlaConverterTest {
         all.add(event("Plus", Map.of("k", Value.of(3)), Value.of(4)));
         all.add(event("Plus", Map.of("k", Value.of(3)), Value.of(3)));
         for (int i = 0; i < all.size(); i++) {
-            all.set(i, new SpecTrace("t" + i, all.get(i).header(), all.get(i).events()));
+            all.set(i, new LoggedTrace("t" + i, all.get(i).header(), all.get(i).events()));
         }
-        List<StockTlc.Answer> answers = new StockTlc(spec, Duration.ofMinutes(1)).brief().judge(all.stream().map(LoggedTrace::of).toList());
+        List<StockTlc.Answer> answers = new StockTlc(spec, Duration.ofMinutes(1)).brief().judge(all);
         Map<String, Integer> verdicts = new TreeMap<>();
         try (Replayer replayer = Replayer.ofModule(spec)) {
             for (int i = 0; i < all.size(); i++) {
                 ReplayResult engine = replayer.replay(source(all.get(i)));
-                assertThat(OracleTest.disagreement(engine, LoggedTrace.of(all.get(i)), answers.get(i)))
+                assertThat(OracleTest.disagreement(engine, all.get(i), answers.get(i)))
                         .as("%s: %s, %s", all.get(i).events().get(0), engine.verdict(), answers.get(i)).isNull();
                 assertThat(answers.get(i).error()).as(all.get(i).events().toString()).isFalse();
                 assertThat(answers.get(i).inexact()).isEqualTo(!"Last".equals(all.get(i).events().get(0).action()));
@@ -231,12 +230,12 @@ class TlaConverterTest {
     void stringsOfEveryAsciiKindAreWritten() throws IOException {
         Path spec = spec("Say(n, w) == x' = [x EXCEPT ![n] = w]\n"
                 + "Next == \\E n \\in Node, w \\in {\"a\\\"b\", \"\\\\\", \"*)\", \"====\"} : Say(n, w)");
-        List<SpecTrace> traces = new ArrayList<>();
+        List<LoggedTrace> traces = new ArrayList<>();
         for (String word : List.of("a\"b", "\\", "*)", "====", "other")) {
             traces.add(trace(new TraceEvent(1, "a", null, "Say", Map.of("w", Value.of(word)),
                     Map.of("x", Value.of(word)))));
         }
-        assertThat(explained(spec, traces.toArray(SpecTrace[]::new))).containsExactly(1, 1, 1, 1, 0);
+        assertThat(explained(spec, traces.toArray(LoggedTrace[]::new))).containsExactly(1, 1, 1, 1, 0);
     }
 
     @Tag("sweep")
@@ -267,13 +266,13 @@ class TlaConverterTest {
                 """);
         Value a = new Value.Model("a");
         Value b = new Value.Model("b");
-        List<SpecTrace> traces = new ArrayList<>();
+        List<LoggedTrace> traces = new ArrayList<>();
         for (Value first : List.of(a, Value.of("a"))) {
             for (long start : List.of(0L, 5L, 6L)) {
                 TraceHeader header = TraceHeader.of("M").withConstants(Map.of("Node", Value.set(List.of(a, b))))
                         .withShared(List.of("x"))
                         .withInitial(Map.of("x", Value.fun(Map.of(a, Value.of(start), b, Value.of(0)))));
-                traces.add(new SpecTrace("t", header, List.of(
+                traces.add(new LoggedTrace("t", header, List.of(
                         new TraceEvent(1, "s", null, "Add", Map.of("k", Value.of(2)),
                                 Map.of("x", Value.fun(Map.of(first, Value.of(start + 2), b, Value.of(0))))),
                         new TraceEvent(2, "s", null, "Add", Map.of("n", first),
@@ -282,14 +281,14 @@ class TlaConverterTest {
         }
         List<Integer> engine = new ArrayList<>();
         try (Replayer replayer = Replayer.ofModule(spec)) {
-            for (SpecTrace trace : traces) {
+            for (LoggedTrace trace : traces) {
                 ReplayResult result = replayer.replay(source(trace));
                 boolean begun = !(result.verdict() instanceof Verdict.Diverged d) || d.divergence().event().n() > 0;
                 engine.add(begun ? (int) result.events() : -1);
             }
         }
         assertThat(engine).containsExactly(2, 2, -1, 0, 0, -1);
-        assertThat(explained(spec, traces.toArray(SpecTrace[]::new))).isEqualTo(engine);
+        assertThat(explained(spec, traces.toArray(LoggedTrace[]::new))).isEqualTo(engine);
     }
 
     @Tag("sweep")

@@ -13,7 +13,7 @@ import dev.synod.spec.manifest.Model;
 import dev.synod.spec.text.Words;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.State;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceWriter;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.TraceSource;
@@ -114,8 +114,8 @@ public final class CounterexampleFile {
 
     static byte[] bytes(TraceSource source, Map<String, Value> origin) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (source; TraceWriter writer = new TraceWriter(bytes, source.loggedHeader().changed(header -> header.withSource(origin)))) {
-            for (LoggedEvent event = source.nextLogged(); event != null; event = source.nextLogged()) {
+        try (source; TraceWriter writer = new TraceWriter(bytes, source.header().withSource(origin))) {
+            for (TraceEvent event = source.next(); event != null; event = source.next()) {
                 writer.write(event);
             }
             writer.finish();

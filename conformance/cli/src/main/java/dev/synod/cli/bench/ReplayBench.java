@@ -10,7 +10,7 @@ import dev.synod.files.TemporaryFiles;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
 import dev.synod.replay.convert.Explained;
-import dev.synod.replay.convert.SpecTrace;
+import dev.synod.replay.convert.LoggedTrace;
 import dev.synod.replay.convert.TlaModule;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
@@ -20,8 +20,8 @@ import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.simulation.SimulationResult;
 import dev.synod.spec.source.Folders;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.SplitWriter;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.reader.TraceReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -184,8 +184,8 @@ public final class ReplayBench {
         }
         Path folder = TemporaryFiles.directory("synod-bench-");
         try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(trace), "benchmark");
-                SplitWriter writer = new SplitWriter(folder, reader.loggedHeader())) {
-            for (LoggedEvent event = reader.nextLogged(); event != null; event = reader.nextLogged()) {
+                SplitWriter writer = new SplitWriter(folder, reader.header())) {
+            for (TraceEvent event = reader.next(); event != null; event = reader.next()) {
                 writer.write(event);
             }
             writer.finish();
@@ -236,9 +236,9 @@ public final class ReplayBench {
     }
 
     private static void judge(StockTlc tlc, List<byte[]> texts) {
-        List<SpecTrace> traces = texts.stream()
-                .map(text -> SpecTrace.read(TraceReader.of(new ByteArrayInputStream(text), "benchmark")))
-                .map(trace -> new SpecTrace(trace.name(), trace.header().withoutMessages(), trace.events())).toList();
+        List<LoggedTrace> traces = texts.stream()
+                .map(text -> LoggedTrace.read(TraceReader.of(new ByteArrayInputStream(text), "benchmark")))
+                .map(LoggedTrace::withoutMessages).toList();
         TlaModule converted = tlc.converter().convert("Traces", traces);
         StockTlc.Run run = tlc.run(converted);
         List<Integer> explained = Explained.of(run.output(), traces.size()).all();

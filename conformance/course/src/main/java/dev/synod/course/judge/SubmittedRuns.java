@@ -3,7 +3,6 @@ package dev.synod.course.judge;
 import dev.synod.course.submission.SpecificationProcess;
 import dev.synod.course.submission.StateGraph;
 import dev.synod.replay.source.SpecFolders;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
@@ -128,8 +127,8 @@ final class SubmittedRuns {
             run.writing().write(file, spec);
             Map<String, Value> source = failure.isEmpty() ? Map.of() : Map.of("failure", Value.of(failure.get()));
             try (TraceReader in = TraceReader.of(file);
-                TraceWriter out = new TraceWriter(bytes, in.loggedHeader().changed(header -> header.withSource(source)))) {
-                for (LoggedEvent event = in.nextLogged(); event != null; event = in.nextLogged()) {
+                TraceWriter out = new TraceWriter(bytes, in.header().withSource(source))) {
+                for (TraceEvent event = in.next(); event != null; event = in.next()) {
                     out.write(event);
                 }
                 out.finish();

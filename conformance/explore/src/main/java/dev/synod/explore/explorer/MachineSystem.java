@@ -373,7 +373,7 @@ final class MachineSystem<S extends Record, M> {
         StepEvent<S> event = new StepEvent<>(1, 0, ensemble.nodes().get(local.node), zero, transition, local.state);
         return new Move<>(local.node, local.state, local(local.node, transition.step().next()).number, taken, sent,
                 networks.effect(new Effect(local.node, taken, sent, kind == Ways.Kind.CRASH)), kind, transition,
-                stepper.event(encoder.encode(event).plain()));
+                stepper.event(encoder.encode(event)));
     }
 
     private Object argument(MachineAction<S> action, Parameter parameter, Value value) {

@@ -120,7 +120,7 @@ record Steps<S extends Record, M>(Ensemble<S, M> ensemble, List<Step<S>> all) {
      */
     Departure trace(TraceHeader header, FailedMachineException failure, SpecFolders specs) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try (TraceWriter writer = new TraceWriter(out, TraceSink.withNetworks(ensemble, header))) {
+        try (TraceWriter writer = new TraceWriter(out, header)) {
             TraceSink sink = TraceSink.to(ensemble, writer);
             Clocks clocks = new Clocks(ensemble);
             long n = 0;

@@ -69,7 +69,7 @@ public record Witness(Ensemble<?, ?> ensemble, List<? extends StepEvent<?>> step
         source.put("runtime", Value.of("search"));
         source.putAll(notes);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (TraceWriter writer = new TraceWriter(bytes, TraceSink.withNetworks(ensemble, TraceSink.header(ensemble, source)))) {
+        try (TraceWriter writer = new TraceWriter(bytes, TraceSink.header(ensemble, source))) {
             steps.forEach(TraceSink.to(ensemble, writer)::accept);
             if (quiet) {
                 writer.finish(new TraceEnding(TraceEnding.How.QUIET, null));

@@ -12,7 +12,6 @@ import dev.synod.runtime.simulation.FaultDraws;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.system.NetworkKind;
 import dev.synod.spec.text.Words;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Tracer;
 import dev.synod.trace.TracerWatch;
@@ -62,7 +61,7 @@ public final class SimulationTest<M> implements AutoCloseable {
     private Function<? super M, ?> messageKinds = message -> message == null ? Void.class : message.getClass();
     private boolean steered;
     private boolean repeatsRuns = true;
-    private @Nullable LoggedHeader describedHeader;
+    private @Nullable TraceHeader describedHeader;
     /** The last run that has collected its details for a failure. */
     private @Nullable Run detailed;
     private Set<String> unseen = Set.of();
@@ -306,7 +305,7 @@ public final class SimulationTest<M> implements AutoCloseable {
 
     /** Demands {@link #progress()} under other conditions. */
     public SimulationTest<M> progress(ProgressOptions options) {
-        settings.progress = options.forNodes(nodes, learners(), describedHeader().plain().shared());
+        settings.progress = options.forNodes(nodes, learners(), describedHeader().shared());
         return this;
     }
 
@@ -324,16 +323,16 @@ public final class SimulationTest<M> implements AutoCloseable {
     }
 
     private Map<String, Value> constants() {
-        return describedHeader().plain().constants();
+        return describedHeader().constants();
     }
 
     /** A description shows its header only in a trace. */
-    private LoggedHeader describedHeader() {
+    private TraceHeader describedHeader() {
         if (describedHeader == null) {
             ByteArrayOutputStream empty = new ByteArrayOutputStream();
             TracerWatch.unwatched(() -> description.to(empty)).close();
             try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(empty.toByteArray()), RunJudge.TRACE)) {
-                describedHeader = reader.loggedHeader();
+                describedHeader = reader.header();
             }
         }
         return describedHeader;

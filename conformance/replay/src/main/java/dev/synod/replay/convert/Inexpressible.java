@@ -1,7 +1,7 @@
 package dev.synod.replay.convert;
 
 import dev.synod.replay.source.SpecException;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.mapping.StateLine;
@@ -15,15 +15,15 @@ final class Inexpressible {
     private Inexpressible() {}
 
     static void check(LoggedTrace trace) {
-        TraceHeader header = trace.header().plain();
+        TraceHeader header = trace.header();
         refuse(trace, !Row.variables(header).isEmpty(), "rows");
         refuse(trace, header.options().instances() != null, "instances");
         refuse(trace, header.options().midRun(), "a start in the middle of a run");
         refuse(trace, header.initial().values().stream().anyMatch(Value.Partial.class::isInstance), "partial values");
-        for (LoggedEvent event : trace.events()) {
-            refuse(trace, header.leavesOthersOpen(event.plain()) && !header.observed().isEmpty(), "events that leave other nodes open");
+        for (TraceEvent event : trace.events()) {
+            refuse(trace, header.leavesOthersOpen(event) && !header.observed().isEmpty(), "events that leave other nodes open");
             refuse(trace, !event.details().checks().isEmpty(), "logged expressions");
-            refuse(trace, event.details().stutter() || event.details().optional() || StateLine.is(event.plain()),
+            refuse(trace, event.details().stutter() || event.details().optional() || StateLine.is(event),
                     "stuttering or optional steps");
             refuse(trace, Stream.concat(Stream.ofNullable(event.args()), Stream.of(event.state())).flatMap(all -> all.values().stream())
                     .anyMatch(Value.Partial.class::isInstance), "partial values");

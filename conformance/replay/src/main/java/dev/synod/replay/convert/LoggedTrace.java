@@ -1,30 +1,43 @@
 package dev.synod.replay.convert;
 
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceHeader;
+import dev.synod.trace.reader.TraceReader;
 import dev.synod.trace.reader.TraceSource;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A whole trace in memory, with the messages that a {@link SpecTrace} leaves out.
+ * A whole trace in memory.
  *
  * @param name   what diagnostics call it
  * @param header its header
  * @param events its events, in order
  */
 @NullMarked
-public record LoggedTrace(String name, LoggedHeader header, List<LoggedEvent> events) {
+public record LoggedTrace(String name, TraceHeader header, List<TraceEvent> events) {
     /** Copies the list of events. */
     public LoggedTrace {
         events = List.copyOf(events);
     }
 
-    /** Returns a trace whose messages are not checked. */
-    public static LoggedTrace of(SpecTrace trace) {
-        List<LoggedEvent> events = trace.events().stream().map(LoggedEvent::of).toList();
-        return new LoggedTrace(trace.name(), LoggedHeader.of(trace.header()), events);
+    /** Returns this trace without its networks and messages, so that only its steps are checked. */
+    public LoggedTrace withoutMessages() {
+        return new LoggedTrace(name, header.withoutMessages(), events.stream().map(TraceEvent::withoutMessages).toList());
+    }
+
+    /**
+     * Reads a trace from a file.
+     *
+     * @throws dev.synod.trace.TraceFormatException if it is malformed
+     * @throws java.io.UncheckedIOException         if it cannot be read
+     */
+    public static LoggedTrace read(Path file) {
+        try (TraceReader reader = TraceReader.of(file)) {
+            return read(reader);
+        }
     }
 
     /**
@@ -33,10 +46,10 @@ public record LoggedTrace(String name, LoggedHeader header, List<LoggedEvent> ev
      * @throws dev.synod.trace.TraceFormatException if it is malformed
      */
     public static LoggedTrace read(TraceSource reader) {
-        List<LoggedEvent> events = new ArrayList<>();
-        for (LoggedEvent event = reader.nextLogged(); event != null; event = reader.nextLogged()) {
+        List<TraceEvent> events = new ArrayList<>();
+        for (TraceEvent event = reader.next(); event != null; event = reader.next()) {
             events.add(event);
         }
-        return new LoggedTrace(reader.name(), reader.loggedHeader(), events);
+        return new LoggedTrace(reader.name(), reader.header(), events);
     }
 }

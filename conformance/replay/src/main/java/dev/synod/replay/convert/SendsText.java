@@ -7,9 +7,9 @@ import dev.synod.replay.messages.SendCheck;
 import dev.synod.replay.search.InitialStates;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.specification.LoadedSpecification;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.SentMessage;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceHeader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -30,9 +30,9 @@ import org.jspecify.annotations.NullMarked;
 final class SendsText {
     private final List<Network> networks;
     private final List<String> notes;
-    private final Function<LoggedEvent, List<Plan>> plans;
+    private final Function<TraceEvent, List<Plan>> plans;
 
-    private SendsText(List<Network> networks, List<String> notes, Function<LoggedEvent, List<Plan>> plans) {
+    private SendsText(List<Network> networks, List<String> notes, Function<TraceEvent, List<Plan>> plans) {
         this.plans = plans;
         this.networks = networks;
         this.notes = notes;
@@ -43,7 +43,7 @@ final class SendsText {
      *
      * @throws SpecException if two of them name different networks, or one that the specification does not have
      */
-    static SendsText of(List<LoggedTrace> traces, Function<LoggedHeader, LoadedSpecification> load) {
+    static SendsText of(List<LoggedTrace> traces, Function<TraceHeader, LoadedSpecification> load) {
         List<LoggedTrace> checked = traces.stream().filter(trace -> !trace.header().networks().isEmpty()).toList();
         List<String> notes = new ArrayList<>();
         for (LoggedTrace trace : traces) {
@@ -55,7 +55,7 @@ final class SendsText {
         if (checked.isEmpty()) {
             return new SendsText(List.of(), notes, event -> List.of());
         }
-        LoggedHeader header = checked.get(0).header();
+        TraceHeader header = checked.get(0).header();
         LoadedSpecification specification = load.apply(header);
         SendCheck check = new SendCheck(specification, header);
         for (LoggedTrace trace : checked) {
@@ -65,7 +65,7 @@ final class SendsText {
                         + ". One module holds only traces with the same network");
             }
         }
-        List<State> initial = new InitialStates(specification, header.plain()).states();
+        List<State> initial = new InitialStates(specification, header).states();
         (initial.isEmpty() ? specification.initial() : initial).stream().limit(1).forEach(check::begin);
         if (check.networks().stream().anyMatch(Network::isAddressedByStep)) {
             throw new SpecException(checked.get(0).name() + ": a module for TLC cannot express addressees that depend on the state or "
@@ -83,12 +83,12 @@ final class SendsText {
         return text;
     }
 
-    private boolean isWeaker(LoggedEvent event) {
+    private boolean isWeaker(TraceEvent event) {
         return loses(event) || networks.stream().anyMatch(network -> replaces(event, network));
     }
 
     /** Returns how the networks are read. Excluded variables matter only through the one that is left. */
-    private static List<List<?>> settings(LoggedHeader header) {
+    private static List<List<?>> settings(TraceHeader header) {
         return header.networks().stream().<List<?>>map(network -> List.of(network.addressee(), network.depth(),
                 network.kind(), network.view(), network.drops())).toList();
     }
@@ -104,7 +104,7 @@ final class SendsText {
     }
 
     /** Returns the messages of an event as a sequence, with one element for each addressee. */
-    static String sent(LoggedEvent event, TlaText text) {
+    static String sent(TraceEvent event, TlaText text) {
         List<String> copies = new ArrayList<>();
         for (SentMessage sent : event.sent()) {
             String message = ", m |-> " + text.of(sent.message()) + "]";
@@ -117,16 +117,16 @@ final class SendsText {
     }
 
     /** Returns a sequence that says for each network whether the action of an event may take a message and add an equal one. */
-    String replaces(LoggedEvent event) {
+    String replaces(TraceEvent event) {
         return networks.stream().map(network -> truth(replaces(event, network))).collect(Collectors.joining(", ", "<<", ">>"));
     }
 
-    private boolean replaces(LoggedEvent event, Network network) {
+    private boolean replaces(TraceEvent event, Network network) {
         return plans.apply(event).stream().anyMatch(network::mayReplaceIn);
     }
 
     /** Returns whether the action of an event sends to a network that drops messages. */
-    boolean loses(LoggedEvent event) {
+    boolean loses(TraceEvent event) {
         return networks.stream().anyMatch(network -> plans.apply(event).stream().anyMatch(network::mayLoseIn));
     }
 

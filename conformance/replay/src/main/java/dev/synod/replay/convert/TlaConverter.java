@@ -11,8 +11,7 @@ import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecSource;
 import dev.synod.replay.specification.LoadedSpecification;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.mapping.StepGroup;
@@ -107,26 +106,23 @@ public final class TlaConverter {
      *
      * @param name   the new module's name
      * @param traces at least one, all with the same constants
-     * @throws SpecException if a trace cannot be written so; the message says which, and why. That is so for a trace
-     *                       with messages, which needs {@link #convertWithMessages}
+     * @throws SpecException if a trace cannot be written so; the message says which, and why.
      */
-    public TlaModule convert(String name, List<SpecTrace> traces) {
-        return convertWithMessages(name, traces.stream().map(LoggedTrace::of).toList());
-    }
-
-    /** Returns the traces as one module that also checks their messages; otherwise like {@link #convert}. */
-    public TlaModule convertWithMessages(String name, List<LoggedTrace> traces) {
-        TraceHeader header = traces.get(0).header().plain();
+    public TlaModule convert(String name, List<LoggedTrace> traces) {
+        TraceHeader header = traces.get(0).header();
         for (LoggedTrace trace : traces) {
             if (trace.header().hasDroppedMessages()) {
-                throw new SpecException(trace.name() + ": " + LoggedHeader.DROPPED);
+                throw new SpecException(trace.name() + ": " + TraceHeader.DROPPED);
+            } else if (!trace.header().networks().isEmpty() && !trace.events().stream().allMatch(TraceEvent::logsMessages)) {
+                throw new SpecException(trace.name() + ": the header names a network, and an event does not say which messages it sends. "
+                        + "Call withSent(...) on the event, or withoutMessages() on the header");
             }
             check(trace, header);
         }
         SendsText sends = SendsText.of(traces, own -> new LoadedSpecification(
-                new SpecSource(spec, library, configuration.applied(own.plain()), SpecBounds.NONE, configuration), null));
+                new SpecSource(spec, library, configuration.applied(own), SpecBounds.NONE, configuration), null));
         TlaText text = new TlaText(header.nullConstant());
-        boolean hidden = traces.stream().anyMatch(t -> !t.header().plain().hidden().isEmpty());
+        boolean hidden = traces.stream().anyMatch(t -> !t.header().hidden().isEmpty());
         StringBuilder module = new StringBuilder();
         StringBuilder head = new StringBuilder();
         head.append("---- MODULE ").append(name).append(" ----\n").append(story(traces))
@@ -184,7 +180,7 @@ public final class TlaConverter {
     // -- the traces --------------------------------------------------------------------------------------------------
 
     private void check(LoggedTrace trace, TraceHeader first) {
-        TraceHeader header = trace.header().plain();
+        TraceHeader header = trace.header();
         if (!header.constants().equals(first.constants())
                 || !Objects.equals(header.nullConstant(), first.nullConstant())) {
             throw new SpecException(trace.name() + ": the constants differ from those of the first trace. One module "
@@ -216,7 +212,7 @@ public final class TlaConverter {
                 }
             }
         }
-        for (LoggedEvent event : trace.events()) {
+        for (TraceEvent event : trace.events()) {
             if (event.args() == null) {
                 continue;
             }
@@ -232,7 +228,7 @@ public final class TlaConverter {
         }
     }
 
-    private List<Leaf> named(LoggedEvent event) {
+    private List<Leaf> named(TraceEvent event) {
         return actions.leaves().stream()
                 .filter(l -> event.action() == null || l.names().contains(event.action()))
                 .toList();
@@ -245,11 +241,11 @@ public final class TlaConverter {
         notWritten("INVARIANT", configuration.properties().invariants(), warnings);
         notWritten("PROPERTY", configuration.properties().properties(), warnings);
         for (LoggedTrace trace : traces) {
-            if (trace.events().stream().anyMatch(event -> StepGroup.of(event.plain()) != null)) {
+            if (trace.events().stream().anyMatch(event -> StepGroup.of(event) != null)) {
                 warnings.add(trace.name() + ": what a line of several steps omits is compared at each step, and not across the line as "
                         + "synod replay does");
             }
-            for (LoggedEvent event : trace.events()) {
+            for (TraceEvent event : trace.events()) {
                 for (Leaf leaf : possible(event)) {
                     String open = open(leaf, arguments(event));
                     if (!open.isEmpty()) {
@@ -278,17 +274,17 @@ public final class TlaConverter {
     }
 
     /** Returns the actions that the event can be by its name and the names of its arguments. */
-    private List<Leaf> possible(LoggedEvent event) {
+    private List<Leaf> possible(TraceEvent event) {
         return named(event).stream().filter(l -> l.arguments().keySet().containsAll(arguments(event))).toList();
     }
 
     private List<Leaf> hidden(LoggedTrace trace) {
         return actions.leaves().stream()
-                .filter(l -> trace.header().plain().hidden().stream().anyMatch(l.names()::contains))
+                .filter(l -> trace.header().hidden().stream().anyMatch(l.names()::contains))
                 .toList();
     }
 
-    private static Set<String> arguments(LoggedEvent event) {
+    private static Set<String> arguments(TraceEvent event) {
         return event.args() == null ? Set.of() : event.args().keySet();
     }
 
@@ -359,9 +355,9 @@ public final class TlaConverter {
         if (!range.extent().isEnumerable() && isOpen(range, traces)) {
             Set<Value> found = new LinkedHashSet<>();
             for (LoggedTrace trace : traces) {
-                trace.header().plain().constants().values().forEach(v -> collect(v, found));
-                trace.header().plain().initial().values().forEach(v -> collect(v, found));
-                for (LoggedEvent event : trace.events()) {
+                trace.header().constants().values().forEach(v -> collect(v, found));
+                trace.header().initial().values().forEach(v -> collect(v, found));
+                for (TraceEvent event : trace.events()) {
                     event.state().values().forEach(v -> collect(v, found));
                     event.sent().forEach(sent -> collect(sent.message(), found));
                     if (event.args() != null) {
@@ -418,10 +414,10 @@ public final class TlaConverter {
 
     /** Writes the data of one trace: its events, and what its header says. */
     private void data(int t, LoggedTrace trace, SendsText sends, TlaText text, StringBuilder module) {
-        TraceHeader header = trace.header().plain();
+        TraceHeader header = trace.header();
         module.append("Trace_Events_").append(t).append("(Trace_x) == <<\n");
         String separator = "  ";
-        for (LoggedEvent event : trace.events()) {
+        for (TraceEvent event : trace.events()) {
             try {
                 module.append(separator).append(event(trace.header(), event, sends, text));
             } catch (SpecException e) {
@@ -434,7 +430,7 @@ public final class TlaConverter {
         fields.put("events", Integer.toString(trace.events().size()));
         Map<String, Value> whole = new LinkedHashMap<>();
         List<Map.Entry<String, String>> entries = new ArrayList<>();
-        trace.header().plain().initial().forEach((variable, value) -> {
+        trace.header().initial().forEach((variable, value) -> {
             if (value instanceof Value.Except except) {
                 entries.add(Map.entry(variable, text.function(except.changed())));
             } else {
@@ -455,7 +451,7 @@ public final class TlaConverter {
     /** Writes the conditions that the traces' headers put on the initial states. */
     private void initial(List<LoggedTrace> traces, StringBuilder module) {
         for (String variable : actions.variables()) {
-            if (traces.stream().anyMatch(t -> t.header().plain().initial().containsKey(variable))) {
+            if (traces.stream().anyMatch(t -> t.header().initial().containsKey(variable))) {
                 String name = TlaText.string(variable);
                 module.append("  /\\ ").append(name)
                         .append(" \\in DOMAIN Trace_Headers[Trace_t].initial => ").append(variable)
@@ -483,8 +479,7 @@ public final class TlaConverter {
                         .anyMatch(e -> holds(e.key(), value) || holds(e.value(), value));
     }
 
-    private String event(LoggedHeader logged, LoggedEvent event, SendsText sends, TlaText text) {
-        TraceHeader header = logged.plain();
+    private String event(TraceHeader header, TraceEvent event, SendsText sends, TlaText text) {
         Map<String, Value> whole = new LinkedHashMap<>();
         List<Map.Entry<String, String>> changed = new ArrayList<>();
         event.state().forEach((variable, value) -> {

@@ -11,7 +11,7 @@ import dev.synod.replay.search.DecodedEvent;
 import dev.synod.replay.search.EventReader;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.specification.LoadedSpecification;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.mapping.StepGroup;
@@ -65,7 +65,7 @@ public final class ImpossibleEvents {
      * @param before for each log, all its events that may come before that one
      * @param log    the log whose next event it is
      */
-    public boolean isImpossible(List<List<LoggedEvent>> before, int log, LoggedEvent event) {
+    public boolean isImpossible(List<List<TraceEvent>> before, int log, TraceEvent event) {
         try {
             List<List<DecodedEvent>> logs = before.stream().map(events -> events.stream().map(this::decode).toList()).toList();
             return isImpossible(logs, log, decode(event));
@@ -75,7 +75,7 @@ public final class ImpossibleEvents {
         }
     }
 
-    private DecodedEvent decode(LoggedEvent event) {
+    private DecodedEvent decode(TraceEvent event) {
         noteProgress();
         return reader.read(event, 0, initial.get(0));
     }
@@ -215,7 +215,7 @@ public final class ImpossibleEvents {
 
         /** Returns the next value at its node of each observed variable that an event determines, and leaves unchanged elsewhere. */
         private Map<Variable, Value> loggedEntries(DecodedEvent event) {
-            if (EventReader.isDetailed(event.event()) || StepGroup.of(event.event().plain()) != null || !reader.isNodeCertain(event)) {
+            if (EventReader.isDetailed(event.event()) || StepGroup.of(event.event()) != null || !reader.isNodeCertain(event)) {
                 return Map.of();
             }
             // A logged change is relative to the node's entry, so the other entries may be those of any state.

@@ -111,7 +111,7 @@ public final class Explainer {
             closest.accept(Blame.of(plan));
             Attempt attempt = attempt(Obstacles.ofArguments(plan, decoded.args(), source.text(plan.disjunct().body()),
                     "no next state agrees with the event (" + obstacles.unevaluated(e) + ")"), null, null);
-            return new Divergence(decoded.event().plain(), line, List.of(attempt), count(states), states.states().size(),
+            return new Divergence(decoded.event(), line, List.of(attempt), count(states), states.states().size(),
                     shown(states.states().get(0)), List.of(),
                     new Divergence.Enabled(List.of(), 0, List.of(), true));
         } finally {
@@ -164,7 +164,7 @@ public final class Explainer {
         attempts.sort(Comparator.comparing(attempt -> found.get(attempt).obstacle(), order));
         Plan first = attempts.isEmpty() ? specification.stuttering() : found.get(attempts.get(0)).plan();
         Diagnosis.Guard guard = attempts.isEmpty() ? null : found.get(attempts.get(0)).obstacle().cause().guard();
-        return new Blame.Explained(first, guard, divergence(decoded.event().plain(), decoded.node(), attempts, states, line));
+        return new Blame.Explained(first, guard, divergence(decoded.event(), decoded.node(), attempts, states, line));
     }
 
     /** Adds to the reason why an optional step was not taken that its messages keep it from being left out. */

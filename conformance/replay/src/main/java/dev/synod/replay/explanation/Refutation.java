@@ -44,7 +44,7 @@ public record Refutation(LoadedSpecification specification, SecondJudge second, 
         DecodedEvent event = refused.event();
         Explainer explainer = new Explainer(specification, search.reader(), closest);
         if (event.plans().isEmpty()) {
-            return explainer.notADisjunct(event.event().plain(), refused.from(), line);
+            return explainer.notADisjunct(event.event(), refused.from(), line);
         }
         ReducedStates fitting = search.reader().fitting(event, refused.from(), line);
         List<State> withOldValues = withOldValues(event, fitting, line);

@@ -33,7 +33,7 @@ public record WrongOldValue(LoadedSpecification specification, Tables tables) {
                 List.of(), List.of(), 0);
         Map<String, String> before = new LinkedHashMap<>();
         specification.variables().forEach((name, variable) -> before.put(name, ValueText.brief(state.get(variable))));
-        return new Divergence(event.event().plain(), line, List.of(attempt), states.size(), states.size(), before, List.of(),
+        return new Divergence(event.event(), line, List.of(attempt), states.size(), states.size(), before, List.of(),
                 new Divergence.Enabled(List.of(), 0, List.of(), true));
     }
 

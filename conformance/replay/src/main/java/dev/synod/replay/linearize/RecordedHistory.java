@@ -5,7 +5,7 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.text.Words;
 import dev.synod.trace.EventDetails;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
@@ -72,7 +72,7 @@ record RecordedHistory(String name, @Nullable TraceHeader header, List<Entry> ca
         List<Entry> calls = new ArrayList<>();
         boolean onlyTimes = Value.of(true).equals(header.source().get("intervals"));
         Map<String, Long> stamps = new HashMap<>();
-        for (LoggedEvent event = trace.nextLogged(); event != null; event = trace.nextLogged()) {
+        for (TraceEvent event = trace.next(); event != null; event = trace.next()) {
             EventDetails details = event.details();
             EventDetails.Time time = details.time();
             if (time == null || event.action() == null || !event.state().isEmpty() || !details.checks().isEmpty() || details.stutter()

@@ -11,7 +11,7 @@ import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,7 +48,7 @@ public final class MissingSends {
     }
 
     /** Notes the messages of an event. It must be called for each event before the next one is examined. */
-    public void passed(LoggedEvent event) {
+    public void passed(TraceEvent event) {
         afterInterruption |= event.interrupted();
         for (Send send : check.sends(event)) {
             if (send.message() instanceof Partial) {
@@ -60,7 +60,7 @@ public final class MissingSends {
     }
 
     /** Returns the test of assignments for an event, with a state that may come before it. */
-    public Assignments of(LoggedEvent event, Value sender, State from) {
+    public Assignments of(TraceEvent event, Value sender, State from) {
         if (event.interrupted()) {
             return (variable, assigned, known) -> false;
         }

@@ -13,10 +13,10 @@ import dev.synod.engine.value.Value;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.replay.values.Encoding;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.SentMessage;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceNetwork;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,15 +37,16 @@ public final class SendCheck {
     private final List<Named> named = new ArrayList<>();
     private final Set<String> notes = new LinkedHashSet<>();
     private final boolean expectsMessages;
+    private final boolean hasNetworks;
     private final StepExpressions.Cache cache = new StepExpressions.Cache();
     /** The variables that hold the channels. */
     private final Set<Variable> sources = new HashSet<>();
     /** Null until the first state is known. */
     private @Nullable List<Network> networks;
     /** An event is compared with many steps in a row, so its messages are decoded once. */
-    private @Nullable LoggedEvent decodedEvent;
+    private @Nullable TraceEvent decodedEvent;
     private List<Send> decoded = List.of();
-    private @Nullable LoggedEvent refused;
+    private @Nullable TraceEvent refused;
     /** Null until it is asked for. */
     private @Nullable Boolean readsState;
     /** The variables on which addressees depend. */
@@ -58,10 +59,11 @@ public final class SendCheck {
     }
 
     /** Creates the check for a trace, which does nothing if the header names no network. */
-    public SendCheck(LoadedSpecification specification, LoggedHeader header) {
+    public SendCheck(LoadedSpecification specification, TraceHeader header) {
         this.specification = specification;
-        expectsMessages = !header.networks().isEmpty() || header.hasDroppedMessages();
-        boolean showsAllStates = !header.plain().options().midRun() && header.plain().hidden().isEmpty();
+        hasNetworks = !header.networks().isEmpty();
+        expectsMessages = hasNetworks || header.hasDroppedMessages();
+        boolean showsAllStates = !header.options().midRun() && header.hidden().isEmpty();
         earlier = new EarlierStates(List.of(), showsAllStates, EarlierCopies.NONE);
         for (TraceNetwork network : new LinkedHashSet<>(header.networks())) {
             if (network.expression().isPresent()) {
@@ -69,8 +71,8 @@ public final class SendCheck {
                 continue;
             }
             List<String> rest = new ArrayList<>(specification.variables().keySet());
-            rest.removeAll(header.plain().observed());
-            rest.removeAll(header.plain().shared());
+            rest.removeAll(header.observed());
+            rest.removeAll(header.shared());
             rest.removeAll(network.excluded());
             if (rest.size() == 1) {
                 named.add(new Named(network, rest.get(0)));
@@ -202,14 +204,18 @@ public final class SendCheck {
     }
 
     /**
-     * Refuses messages for which the header has no network.
+     * Refuses messages for which the header has no network, and an event that leaves open what it sends into a network.
      *
-     * @throws TraceFormatException if the event logs some
+     * @throws TraceFormatException if the event is of either kind
      */
-    public void requireNetwork(LoggedEvent event, String trace, long line) {
+    public void requireNetwork(TraceEvent event, String trace, long line) {
         if (!expectsMessages && !event.sent().isEmpty()) {
             throw new TraceFormatException(trace, line, 0, "sent messages, and no network in the header", "a network to check them against",
                     "Name the specification's variable: \"network\" in the header, or network(variable) with Tracer");
+        } else if (hasNetworks && !event.logsMessages()) {
+            throw new TraceFormatException(trace, line, 0, "an event that does not say which messages it sends",
+                    "its messages, since the header names a network",
+                    "Call withSent(...) on the event, or withoutMessages() on the header");
         }
     }
 
@@ -219,7 +225,7 @@ public final class SendCheck {
     }
 
     /** Returns how the messages of an event differ from those of a step; null if they agree or are not checked. */
-    public @Nullable Mismatch mismatch(LoggedEvent event, Value sender, SpecStep step) {
+    public @Nullable Mismatch mismatch(TraceEvent event, Value sender, SpecStep step) {
         if (!isOn()) {
             return null;
         }
@@ -244,7 +250,7 @@ public final class SendCheck {
     }
 
     /** Returns the record of a step's arguments: those that the event logs whole, and for the others the values of the step. */
-    private Value arguments(LoggedEvent event, SpecStep step) {
+    private Value arguments(TraceEvent event, SpecStep step) {
         Map<Value, Value> fields = new HashMap<>();
         Map<String, dev.synod.trace.Value> logged = event.args() == null ? Map.of() : event.args();
         logged.forEach((name, value) -> fields.put(specification.values().string(name), specification.values().pattern(value)));
@@ -289,13 +295,13 @@ public final class SendCheck {
 
     /** Returns whether the last step that was refused for its messages was one of this event. */
     @SuppressWarnings("ReferenceEquality")
-    public boolean hasRefused(LoggedEvent event) {
+    public boolean hasRefused(TraceEvent event) {
         return refused == event;
     }
 
     /** Returns the messages of an event, one for each addressee. */
     @SuppressWarnings("ReferenceEquality")
-    List<Send> sends(LoggedEvent event) {
+    List<Send> sends(TraceEvent event) {
         if (event != decodedEvent) {
             decoded = decode(event.sent());
             decodedEvent = event;

@@ -4,8 +4,6 @@ import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceWriter;
@@ -74,12 +72,9 @@ public final class Minimiser {
     public record Minimised(TraceHeader header, List<TraceEvent> events, List<Long> lines, ReplayResult result,
             Failure failure, long from, int replays, int minimal) {
 
-        /**
-         * Writes the trace, with its footer; the stream stays open. If it had {@linkplain WithMessages messages}, it is marked as
-         * having dropped them, and is at best unknown.
-         */
+        /** Writes the trace, with its footer; the stream stays open. */
         public void write(OutputStream out) {
-            Minimiser.write(out, LoggedHeader.of(header), events.stream().map(LoggedEvent::of).toList());
+            Minimiser.write(out, header, events);
         }
 
         /**
@@ -93,20 +88,6 @@ public final class Minimiser {
                 byLine.put(lines.get(i), events.get(i));
             }
             formats.copy(log, byLine, out);
-        }
-    }
-
-    /**
-     * A smaller trace with the messages that its steps send.
-     *
-     * @param plain  the trace without them, and how it was found
-     * @param header its header with the networks
-     * @param events its events with their messages
-     */
-    public record WithMessages(Minimised plain, LoggedHeader header, List<LoggedEvent> events) {
-        /** Writes the trace, with its footer; the stream stays open. */
-        public void write(OutputStream out) {
-            Minimiser.write(out, header, events);
         }
     }
 
@@ -139,11 +120,6 @@ public final class Minimiser {
      * @throws dev.synod.trace.TraceFormatException if the file is no trace any more
      */
     public Optional<Minimised> minimise(Path trace, TraceFormats formats, ReplayResult whole) {
-        return minimiseWithMessages(trace, formats, whole).map(WithMessages::plain);
-    }
-
-    /** Shrinks a trace as {@link #minimise(Path, TraceFormats, ReplayResult)} does, and keeps its messages in the result. */
-    public Optional<WithMessages> minimiseWithMessages(Path trace, TraceFormats formats, ReplayResult whole) {
         return Failure.of(whole.verdict()).map(failure -> new Search(trace, formats, whole, failure).run());
     }
 
@@ -157,15 +133,15 @@ public final class Minimiser {
     }
 
     /** A part of the trace that fails, and its replay. */
-    private record Found(List<LoggedEvent> events, ReplayResult result) {}
+    private record Found(List<TraceEvent> events, ReplayResult result) {}
 
     private final class Search {
         private final String name;
         private final boolean mapped;
-        private final Map<LoggedEvent, Long> lines = new IdentityHashMap<>();
+        private final Map<TraceEvent, Long> lines = new IdentityHashMap<>();
         private final Failure failure;
-        private final LoggedHeader header;
-        private final List<LoggedEvent> all = new ArrayList<>();
+        private final TraceHeader header;
+        private final List<TraceEvent> all = new ArrayList<>();
         private final long end;
         private final Origins origins;
         private Found best;
@@ -181,9 +157,9 @@ public final class Minimiser {
             try (TraceSource reader = mapped ? formats.open(trace) : TraceReader.of(trace)) {
                 Map<String, Value> source = new LinkedHashMap<>(reader.header().source());
                 source.put("minimised", Value.of(name));
-                header = reader.loggedHeader().changed(own -> own.withSource(source));
+                header = reader.header().withSource(source);
                 while (all.size() < last) {
-                    LoggedEvent event = reader.nextLogged();
+                    TraceEvent event = reader.next();
                     if (event == null) {
                         break;
                     }
@@ -191,12 +167,12 @@ public final class Minimiser {
                     lines.put(event, reader.line());
                 }
             }
-            origins = new Origins(header.plain(), all);
+            origins = new Origins(header, all);
             best = new Found(all, whole);
             end = System.nanoTime() + limits.time().toNanos();
         }
 
-        WithMessages run() {
+        Minimised run() {
             int from = all.size();
             int minimal = 0;
             try {
@@ -217,14 +193,13 @@ public final class Minimiser {
             } catch (LimitReached e) {
                 // The result is what was found by then.
             }
-            List<LoggedEvent> events = renumbered(best.events());
-            Minimised plain = new Minimised(header.plain(), plain(events), best.events().stream().map(lines::get).toList(), replay(events),
-                    failure, from, replays, minimal);
-            return new WithMessages(plain, header, events);
+            List<TraceEvent> events = renumbered(best.events());
+            return new Minimised(header, events, best.events().stream().map(lines::get).toList(), replay(events), failure, from, replays,
+                    minimal);
         }
 
-        private List<LoggedEvent> partOfLast(List<LoggedEvent> events) {
-            Set<Long> part = replayer.partOfLast(plain(events)).stream().map(TraceEvent::n).collect(Collectors.toSet());
+        private List<TraceEvent> partOfLast(List<TraceEvent> events) {
+            Set<Long> part = replayer.partOfLast(events).stream().map(TraceEvent::n).collect(Collectors.toSet());
             return events.stream().filter(event -> part.contains(event.n())).toList();
         }
 
@@ -253,14 +228,14 @@ public final class Minimiser {
             return false;
         }
 
-        private List<LoggedEvent> cut(Found found) {
+        private List<TraceEvent> cut(Found found) {
             long at = failure.event(found.result().verdict());
             return List.copyOf(found.events().subList(0, (int) Math.min(at, found.events().size())));
         }
 
         /** Keeps these events, or fewer, in the place of the best so far if they fail for the same reason. */
-        private boolean tryInstead(List<LoggedEvent> some) {
-            List<LoggedEvent> events = origins.supported(some);
+        private boolean tryInstead(List<TraceEvent> some) {
+            List<TraceEvent> events = origins.supported(some);
             if (events.size() == best.events().size() || !failure.property() && !origins.hasCause(events)
                     || !failure.property() && (events.isEmpty() || events.get(events.size() - 1) != all.get(all.size() - 1))) {
                 return false;
@@ -276,8 +251,8 @@ public final class Minimiser {
             if (!(result.verdict() instanceof Verdict.Diverged) || failure.property()) {
                 return false;
             }
-            LoggedEvent last = events.get(events.size() - 1);
-            List<LoggedEvent> fewer = new ArrayList<>(replayer.taken(header, events.subList(0, events.size() - 1)));
+            TraceEvent last = events.get(events.size() - 1);
+            List<TraceEvent> fewer = new ArrayList<>(replayer.taken(header, events.subList(0, events.size() - 1)));
             fewer.add(last);
             if (fewer.size() == events.size() || !origins.hasCause(fewer)
                     || origins.supported(fewer).size() < fewer.size()) {
@@ -299,12 +274,12 @@ public final class Minimiser {
         }
 
         /** Returns whether events fail for the same reason, and if they diverge, whether the last of them does. */
-        private boolean fails(List<LoggedEvent> events, ReplayResult result) {
+        private boolean fails(List<TraceEvent> events, ReplayResult result) {
             return failure.isThatOf(result.verdict())
                     && (failure.property() || failure.event(result.verdict()) == events.size());
         }
 
-        private ReplayResult replay(List<LoggedEvent> events) {
+        private ReplayResult replay(List<TraceEvent> events) {
             replays++;
             if (mapped) {
                 return replayer.replay(ListedTrace.of(name, header, events));
@@ -317,21 +292,17 @@ public final class Minimiser {
         }
     }
 
-    private static List<TraceEvent> plain(List<LoggedEvent> events) {
-        return events.stream().map(LoggedEvent::plain).toList();
-    }
-
-    private static List<LoggedEvent> without(List<LoggedEvent> events, int start, int size) {
-        List<LoggedEvent> rest = new ArrayList<>(events.subList(0, start));
+    private static List<TraceEvent> without(List<TraceEvent> events, int start, int size) {
+        List<TraceEvent> rest = new ArrayList<>(events.subList(0, start));
         rest.addAll(events.subList(Math.min(events.size(), start + size), events.size()));
         return rest;
     }
 
     /** Returns the events, renumbered from 1, with clocks that count only them. */
-    static List<LoggedEvent> renumbered(List<LoggedEvent> events) {
+    static List<TraceEvent> renumbered(List<TraceEvent> events) {
         Map<String, List<Long>> own = new HashMap<>();
-        List<LoggedEvent> renumbered = new ArrayList<>();
-        for (LoggedEvent event : events) {
+        List<TraceEvent> renumbered = new ArrayList<>();
+        for (TraceEvent event : events) {
             Map<String, Long> clock = null;
             if (event.clock() != null) {
                 own.computeIfAbsent(event.node(), n -> new ArrayList<>()).add(event.clock().get(event.node()));
@@ -350,7 +321,7 @@ public final class Minimiser {
         return renumbered;
     }
 
-    private static void write(OutputStream out, LoggedHeader header, List<LoggedEvent> events) {
+    private static void write(OutputStream out, TraceHeader header, List<TraceEvent> events) {
         TraceWriter writer = new TraceWriter(out, header);
         events.forEach(writer::write);
         writer.finish();

@@ -1,6 +1,6 @@
 package dev.synod.replay.minimise;
 
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
@@ -21,14 +21,14 @@ import java.util.Set;
 final class Origins {
     private static final String KIND = "type";
 
-    private final Map<LoggedEvent, Set<Value>> values = new IdentityHashMap<>();
+    private final Map<TraceEvent, Set<Value>> values = new IdentityHashMap<>();
     /** The values in an event that occur in an earlier one. */
-    private final Map<LoggedEvent, Set<Value>> later = new IdentityHashMap<>();
+    private final Map<TraceEvent, Set<Value>> later = new IdentityHashMap<>();
 
-    private final LoggedEvent cause;
+    private final TraceEvent cause;
 
     /** @param events the whole trace, up to the event that fails */
-    Origins(TraceHeader header, List<LoggedEvent> events) {
+    Origins(TraceHeader header, List<TraceEvent> events) {
         cause = header.hidden().isEmpty() ? null : causeOfLast(events);
         if (header.hidden().isEmpty()) {
             return;
@@ -37,7 +37,7 @@ final class Origins {
         header.constants().values().forEach(value -> collect(value, known));
         events.forEach(event -> known.add(Value.of(event.node())));
         Set<Value> spokenOf = new HashSet<>();
-        for (LoggedEvent event : events) {
+        for (TraceEvent event : events) {
             Set<Value> own = new HashSet<>();
             if (event.args() != null) {
                 event.args().values().forEach(value -> collect(value, own));
@@ -51,7 +51,7 @@ final class Origins {
         }
     }
 
-    private static LoggedEvent causeOfLast(List<LoggedEvent> events) {
+    private static TraceEvent causeOfLast(List<TraceEvent> events) {
         for (int i = events.size() - 2; i >= 0; i--) {
             if (events.get(i).node().equals(events.get(events.size() - 1).node())) {
                 return events.get(i);
@@ -64,7 +64,7 @@ final class Origins {
      * Returns whether events contain the one right before the last at its node, such as the question to an answer. With an older
      * question the answer may be impossible only for being no answer to that.
      */
-    boolean hasCause(List<LoggedEvent> events) {
+    boolean hasCause(List<TraceEvent> events) {
         return cause == null || events.stream().anyMatch(event -> event == cause);
     }
 
@@ -90,13 +90,13 @@ final class Origins {
     }
 
     /** Returns the events without those whose values no longer occur in an event before. */
-    List<LoggedEvent> supported(List<LoggedEvent> events) {
+    List<TraceEvent> supported(List<TraceEvent> events) {
         if (values.isEmpty()) {
             return events;
         }
         Set<Value> spokenOf = new HashSet<>();
-        List<LoggedEvent> supported = new ArrayList<>();
-        for (LoggedEvent event : events) {
+        List<TraceEvent> supported = new ArrayList<>();
+        for (TraceEvent event : events) {
             if (spokenOf.containsAll(later.get(event))) {
                 supported.add(event);
                 spokenOf.addAll(values.get(event));

@@ -150,11 +150,11 @@ public final class SmallerTraces {
             Path specs) throws IOException {
         Minimiser.Limits limits = wanted.seconds() == null ? Minimiser.Limits.DEFAULT
                 : new Minimiser.Limits(Integer.MAX_VALUE, Duration.ofSeconds(wanted.seconds()));
-        Optional<Minimiser.WithMessages> found = new Minimiser(replayer, limits).minimiseWithMessages(trace, formats, result);
+        Optional<Minimised> found = new Minimiser(replayer, limits).minimise(trace, formats, result);
         if (found.isEmpty()) {
             return Optional.empty();
         }
-        Minimised small = found.get().plain();
+        Minimised small = found.get();
         if (wanted.test() != null && small.failure().property()) {
             throw new UnusableInputException(style.name("test-class"), "a trace that violates a property",
                     "one that leaves the specification", "leave " + style.name("test-class") + " out");
@@ -165,7 +165,7 @@ public final class SmallerTraces {
             if (formats.isMapped()) {
                 small.write(trace, formats, stream);
             } else {
-                found.get().write(stream);
+                small.write(stream);
             }
         });
         if (wanted.test() == null) {

@@ -3,7 +3,6 @@ package dev.synod.replay.result;
 import dev.synod.spec.checks.RefusedException;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.SkippedLines;
@@ -94,8 +93,8 @@ public record ReplayResult(
         if (header != null && (verdict instanceof Verdict.Ok || verdict instanceof Verdict.Known)) {
             if (header.source().containsKey("outsideModel")) {
                 verdict = new Verdict.Unknown("the run was made with faults outside the system model", List.of());
-            } else if (header.source().containsKey(TraceHeader.DROPPED_MESSAGES)) {
-                verdict = new Verdict.Unknown(LoggedHeader.DROPPED, List.of());
+            } else if (header.hasDroppedMessages()) {
+                verdict = new Verdict.Unknown(TraceHeader.DROPPED, List.of());
             }
         }
     }

@@ -6,7 +6,7 @@ import dev.synod.engine.value.Value;
 import dev.synod.replay.analysis.Footprints;
 import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.replay.values.StateSet;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -73,7 +73,7 @@ final class CandidateSteps {
     }
 
     /** Returns a set of states in a more reduced form, if one is found and symmetry may be used. */
-    private ReducedStates coarser(ReducedStates states, LoggedEvent event) {
+    private ReducedStates coarser(ReducedStates states, TraceEvent event) {
         return known.symmetric ? symmetry.coarser(states, event) : states;
     }
 
@@ -102,7 +102,7 @@ final class CandidateSteps {
         EventSteps.Taken taken = eventSteps.from(from, decoded, most, line);
         known.mayComeFirst = taken.mayComeFirst();
         known.lose(taken.missed());
-        if (!OptionalSteps.isUncertain(decoded.event().plain())) {
+        if (!OptionalSteps.isUncertain(decoded.event())) {
             taken.actions().forEach(known::count);
         }
         return taken.states();
@@ -111,7 +111,7 @@ final class CandidateSteps {
     /** Returns the candidates and what hidden actions make of them while the variables of the header stay as they are. */
     @SuppressWarnings("ReferenceEquality")
     HiddenSteps.Reached behindHiddenSteps(DecodedEvent decoded, long line) {
-        LoggedEvent event = decoded.event();
+        TraceEvent event = decoded.event();
         successors.beginCounting();
         if (known.reduced) {
             return new HiddenSteps.Reached(known.states, List.of());
@@ -147,7 +147,7 @@ final class CandidateSteps {
             return new HiddenSteps.Reached(e.states(), List.of());
         } finally {
             if (known.histories != null) {
-                known.histories.hidden(Objects.requireNonNull(steps), new PropertyTracker.Occasion(event.plain(), line, true));
+                known.histories.hidden(Objects.requireNonNull(steps), new PropertyTracker.Occasion(event, line, true));
             }
         }
     }
@@ -193,7 +193,7 @@ final class CandidateSteps {
             }
             symmetry.check(around);
             if (known.histories != null) {
-                known.histories.hidden(Objects.requireNonNull(steps), new PropertyTracker.Occasion(decoded.event().plain(), line, true));
+                known.histories.hidden(Objects.requireNonNull(steps), new PropertyTracker.Occasion(decoded.event(), line, true));
             }
             known.lose(notes.missed());
             after = step(decoded, around.with(next), line);

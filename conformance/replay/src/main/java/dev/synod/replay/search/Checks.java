@@ -19,7 +19,7 @@ import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.trace.EventDetails.Check;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,7 +60,7 @@ public final class Checks {
     private final Set<Use> prepared = new HashSet<>();
     /** The checks of one event and disjunct are evaluated for many arguments in a row. */
     private final Map<String, Parsed> ofLast = new HashMap<>();
-    private @Nullable LoggedEvent lastEvent;
+    private @Nullable TraceEvent lastEvent;
     private @Nullable Plan lastPlan;
 
     /** An expression with all that decides which of its words are parameters. */
@@ -85,12 +85,12 @@ public final class Checks {
     }
 
     /** Returns the names in an event's checks that may be arguments of its action. */
-    List<String> candidates(LoggedEvent event) {
+    List<String> candidates(TraceEvent event) {
         return event.details().checks().stream().flatMap(check -> words(check.expression()).stream())
                 .filter(word -> !word.equals(NODE) && !event.details().bindings().containsKey(word)).distinct().toList();
     }
 
-    private String definition(Check check, LoggedEvent event, Plan plan) {
+    private String definition(Check check, TraceEvent event, Plan plan) {
         return definition(check.expression(), word -> word.equals(NODE) || event.details().bindings().containsKey(word)
                 || plan.target(event.action(), word) != null);
     }
@@ -101,7 +101,7 @@ public final class Checks {
     }
 
     /** Parses an event's checks, or throws a {@link SpecException}. */
-    void prepare(LoggedEvent event, Plan plan) {
+    void prepare(TraceEvent event, Plan plan) {
         Set<String> names = event.details().bindings().keySet();
         if (event.details().checks().stream().allMatch(check -> prepared.contains(new Use(check.expression() + check.before(),
                 event.action(), plan, names)))) {
@@ -169,7 +169,7 @@ public final class Checks {
     }
 
     @SuppressWarnings("ReferenceEquality")
-    private Parsed parsed(Check check, LoggedEvent event, Plan plan) {
+    private Parsed parsed(Check check, TraceEvent event, Plan plan) {
         if (event != lastEvent || plan != lastPlan) {
             lastEvent = event;
             lastPlan = plan;
@@ -200,7 +200,7 @@ public final class Checks {
 
     /** Returns the first check of an event that a step does not pass; null if it passes all. */
     public @Nullable Failure failure(DecodedEvent decoded, Plan plan, Context context, State from, State to) {
-        LoggedEvent event = decoded.event();
+        TraceEvent event = decoded.event();
         for (Check check : event.details().checks()) {
             Failure failure = failure(check, decoded, plan, context, from, to);
             if (failure != null) {

@@ -2,7 +2,7 @@ package dev.synod.replay.search;
 
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.Value;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import java.util.List;
 import java.util.Map;
 
@@ -15,4 +15,4 @@ import java.util.Map;
  * @param plans the disjuncts that may explain it; none where its action is no disjunct of the next-state relation
  * @param hints the values in the event, each with its parts; empty until somebody asks for them
  */
-public record DecodedEvent(LoggedEvent event, Value node, Map<String, Value> args, List<Plan> plans, List<Value> hints) {}
+public record DecodedEvent(TraceEvent event, Value node, Map<String, Value> args, List<Plan> plans, List<Value> hints) {}

@@ -9,7 +9,7 @@ import dev.synod.replay.analysis.IncrementalInvariant;
 import dev.synod.replay.analysis.Property;
 import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.spec.resolved.Symbol;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import java.util.Collection;
 import java.util.HashMap;
@@ -54,11 +54,11 @@ final class EventFootprints {
     }
 
     Set<Access> of(DecodedEvent decoded, long line) {
-        LoggedEvent event = decoded.event();
+        TraceEvent event = decoded.event();
         Set<Access> accesses = new HashSet<>();
         for (Variable variable : specification.engine().variables()) {
             dev.synod.trace.Value logged = event.state().get(variable.name());
-            if (!event.details().checks().isEmpty() || header.leavesOthersOpen(event.plain())
+            if (!event.details().checks().isEmpty() || header.leavesOthersOpen(event)
                     || logged instanceof dev.synod.trace.Value.Unlogged) {
                 accesses.add(new Access(variable, null, true));
             } else if (reader.tables().variables().contains(variable)) {

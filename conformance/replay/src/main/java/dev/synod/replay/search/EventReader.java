@@ -24,9 +24,8 @@ import dev.synod.replay.values.TraceValues;
 import dev.synod.replay.values.Updating;
 import dev.synod.spec.library.RuleModules;
 import dev.synod.trace.Fields;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.SentMessage;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.mapping.StateLine;
@@ -90,8 +89,8 @@ public final class EventReader {
     }
 
     /** @param trace what errors call it */
-    public EventReader(LoadedSpecification specification, String trace, LoggedHeader header) {
-        this(specification, trace, header.plain(), new SendCheck(specification, header), null);
+    public EventReader(LoadedSpecification specification, String trace, TraceHeader header) {
+        this(specification, trace, header, new SendCheck(specification, header), null);
     }
 
     private EventReader(LoadedSpecification specification, String trace, TraceHeader header, SendCheck sends, EventReader other) {
@@ -134,7 +133,7 @@ public final class EventReader {
      * @param state a state that explains the trace so far: nodes are called as in the functions that it holds
      * @throws TraceFormatException if the event names what the specification does not know
      */
-    public DecodedEvent read(LoggedEvent event, long line, State state) {
+    public DecodedEvent read(TraceEvent event, long line, State state) {
         if (!awaited.isEmpty()) {
             awaited.removeIf(variable -> event.state().getOrDefault(variable, dev.synod.trace.Value.UNLOGGED)
                     != dev.synod.trace.Value.UNLOGGED);
@@ -155,7 +154,7 @@ public final class EventReader {
                     header.self() + " = " + node, "The header says that " + header.self() + " is the acting node");
         }
         List<Plan> plans = event.details().stutter() ? List.of(specification.stuttering()) : plans(event, args, line);
-        if (StateLine.is(event.plain())) {
+        if (StateLine.is(event)) {
             plans = Stream.concat(Stream.of(specification.stuttering()), plans.stream()).toList();
         }
         if (plans.isEmpty() && event.details().optional() && !specification.isUndivided(event.action())) {
@@ -171,7 +170,7 @@ public final class EventReader {
     }
 
     /** Returns the disjuncts, divided further if the event's checks name identifiers that are bound inside of the action. */
-    private List<Plan> withChecked(LoggedEvent event, Set<String> args, List<Plan> plans) {
+    private List<Plan> withChecked(TraceEvent event, Set<String> args, List<Plan> plans) {
         String action = event.action();
         Set<String> inside = new HashSet<>(action == null || plans.isEmpty() ? List.of() : checks.candidates(event));
         inside.removeIf(name -> plans.get(0).target(action, name) != null || specification.binding(action, Set.of(name)).isEmpty());
@@ -329,7 +328,7 @@ public final class EventReader {
                 || NodeValues.readings(specification, header, text).size() == 1;
     }
 
-    private List<Plan> plans(LoggedEvent event, Fields<Value> args, long line) {
+    private List<Plan> plans(TraceEvent event, Fields<Value> args, long line) {
         Fitting last = fitting.get(event.action());
         if (last == null || !last.isFor(args.names())) {
             last = new Fitting(args.names(), fittingPlans(event, args.keySet(), line));
@@ -362,7 +361,7 @@ public final class EventReader {
         return plans.stream().sorted(Comparator.comparing(plan -> !plan.disjunct().name().equals(action))).toList();
     }
 
-    private List<Plan> fittingPlans(LoggedEvent event, Set<String> args, long line) {
+    private List<Plan> fittingPlans(TraceEvent event, Set<String> args, long line) {
         String action = event.action();
         List<Plan> named = action == null ? specification.plans() : specification.named(action);
         if (named == null) {
@@ -418,7 +417,7 @@ public final class EventReader {
      * Returns the event's node as the specification writes it: nodes are strings in a trace, and in the specification perhaps
      * numbers, or the null constant's kind of value.
      */
-    private Value node(LoggedEvent event, Value named, long line, State state) {
+    private Value node(TraceEvent event, Value named, long line, State state) {
         String text = event.node();
         Value known = nodes.get(text);
         if (known != null) {
@@ -481,7 +480,7 @@ public final class EventReader {
     }
 
     /** Returns whether the header leaves open which node takes the step: it names no acting node, or none of this action. */
-    private boolean mayBeAnywhere(LoggedEvent event) {
+    private boolean mayBeAnywhere(TraceEvent event) {
         List<Plan> named = event.action() == null ? null : specification.named(event.action());
         return header.self() == null
                 || named != null && named.stream().anyMatch(plan -> plan.target(event.action(), header.self()) == null);
@@ -502,7 +501,7 @@ public final class EventReader {
      *
      * @return a state with the variables whose whole next value the event gives, and no others
      */
-    public State given(State from, LoggedEvent event, Value node, long line) {
+    public State given(State from, TraceEvent event, Value node, long line) {
         Value[] given = logged(from, event, node, line);
         for (int i = 0; i < given.length; i++) {
             given[i] = given[i] instanceof Partial ? null : given[i];
@@ -511,7 +510,7 @@ public final class EventReader {
     }
 
     /** Returns for each variable what the event says of its next value: all of it, a {@link Partial} one, or null. */
-    public Value[] logged(State from, LoggedEvent event, Value node, long line) {
+    public Value[] logged(State from, TraceEvent event, Value node, long line) {
         if (lineStart == null) {
             return compared(from, event, node, line);
         }
@@ -524,10 +523,10 @@ public final class EventReader {
     }
 
     /** Returns the same for an event whose changes are relative to a given state. */
-    private Value[] compared(State from, LoggedEvent event, Value node, long line) {
+    private Value[] compared(State from, TraceEvent event, Value node, long line) {
         Value[] given = listed(from);
         Map<String, dev.synod.trace.Value> logged = event.state();
-        boolean othersOpen = header.leavesOthersOpen(event.plain());
+        boolean othersOpen = header.leavesOthersOpen(event);
         for (Variable variable : observed) {
             dev.synod.trace.Value change = logged.get(variable.name());
             Value before = from.get(variable);
@@ -564,11 +563,11 @@ public final class EventReader {
 
     /** Returns what an event says of a step besides the whole values of a state that {@link #given} has returned. */
     public Successors.Demands demands(DecodedEvent decoded, State from, State given, long line) {
-        LoggedEvent event = decoded.event();
+        TraceEvent event = decoded.event();
         if (tables.mismatch(from, event, line) != null) {
             return Successors.Demands.IMPOSSIBLE;
         } else if (event.details().checks().isEmpty() && (given.isComplete()
-                || !header.leavesOthersOpen(event.plain()) && !hasPartial(event.state()) && !OpenLine.isContinued(event))) {
+                || !header.leavesOthersOpen(event) && !hasPartial(event.state()) && !OpenLine.isContinued(event))) {
             return sends.isOn() ? demands(decoded, List.of(), true) : Successors.Demands.NONE;
         }
         return demands(decoded, Arrays.stream(logged(from, event, decoded.node(), line))
@@ -675,7 +674,7 @@ public final class EventReader {
     }
 
     /** Returns the event's node in the form that was found before, or else as a string. */
-    public Value node(LoggedEvent event) {
+    public Value node(TraceEvent event) {
         if (nodes.isEmpty() && acting.isEmpty()) {
             return values.string(event.node());
         }
@@ -692,7 +691,7 @@ public final class EventReader {
     }
 
     /** Returns blocks of strings that an event does not distinguish. */
-    public List<int[]> alike(LoggedEvent event) {
+    public List<int[]> alike(TraceEvent event) {
         Set<String> strings = new HashSet<>();
         List<Value> named = new ArrayList<>();
         List<dev.synod.trace.Value> logged = new ArrayList<>(event.state().values());
@@ -733,7 +732,7 @@ public final class EventReader {
     }
 
     /** Returns a key that is equal for events that differ only in their owners. */
-    Object withoutOwner(LoggedEvent event) {
+    Object withoutOwner(TraceEvent event) {
         Map<String, dev.synod.trace.Value> args = new HashMap<>(event.args() == null ? Map.of() : event.args());
         args.remove(header.self());
         return Arrays.asList(event.action(), args);
@@ -771,13 +770,13 @@ public final class EventReader {
     }
 
     /** Returns whether an event says something that the analyses of the specification's text and of its symmetry do not account for. */
-    public static boolean isDetailed(LoggedEvent event) {
+    public static boolean isDetailed(TraceEvent event) {
         return !event.details().checks().isEmpty() || event.details().optional() || event.details().stutter()
-                || OpenLine.isContinued(event) || StateLine.is(event.plain());
+                || OpenLine.isContinued(event) || StateLine.is(event);
     }
 
     /** Returns whether an event has a partial value. */
-    public static boolean isPartial(LoggedEvent event) {
+    public static boolean isPartial(TraceEvent event) {
         return hasPartial(event.state()) || event.args() != null && hasPartial(event.args());
     }
 

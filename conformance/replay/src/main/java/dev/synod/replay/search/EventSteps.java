@@ -74,7 +74,7 @@ record EventSteps(Successors successors, EventReader reader, SymmetryWatch symme
             this.event = event;
             this.most = most;
             this.line = line;
-            occasion = histories == null ? null : new PropertyTracker.Occasion(event.event().plain(), line, false);
+            occasion = histories == null ? null : new PropertyTracker.Occasion(event.event(), line, false);
             mayComeFirst = independence != null && from.plain() && event.plans().stream().allMatch(independence::mayMove);
         }
 

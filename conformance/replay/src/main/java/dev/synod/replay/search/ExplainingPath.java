@@ -5,8 +5,8 @@ import dev.synod.engine.model.Partial;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.Value;
 import dev.synod.replay.specification.LoadedSpecification;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceHeader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -36,19 +36,19 @@ public record ExplainingPath(State initial, List<Step> steps, int events) {
     }
 
     /** Returns a behaviour for as many of the events as the search explains; empty if no initial state fits the header. */
-    public static Optional<ExplainingPath> of(LoadedSpecification specification, SearchLimits limits, String trace, LoggedHeader header,
-            List<LoggedEvent> events, long[] lines) {
+    public static Optional<ExplainingPath> of(LoadedSpecification specification, SearchLimits limits, String trace, TraceHeader header,
+            List<TraceEvent> events, long[] lines) {
         return search(specification, limits, trace, header, events, lines, EventOrder.LISTED, events.size());
     }
 
     /** Returns a behaviour for at most so many events, in one of the orders that are allowed. */
-    public static Optional<ExplainingPath> search(LoadedSpecification specification, SearchLimits limits, String trace, LoggedHeader header,
-            List<LoggedEvent> events, long[] lines, EventOrder order, int most) {
-        List<State> initial = new InitialStates(specification, header.plain()).states();
+    public static Optional<ExplainingPath> search(LoadedSpecification specification, SearchLimits limits, String trace, TraceHeader header,
+            List<TraceEvent> events, long[] lines, EventOrder order, int most) {
+        List<State> initial = new InitialStates(specification, header).states();
         if (initial.isEmpty()) {
             return Optional.empty();
         }
-        List<Plan> hidden = header.plain().hidden().stream().flatMap(action -> Objects.requireNonNull(specification.named(action)).stream())
+        List<Plan> hidden = header.hidden().stream().flatMap(action -> Objects.requireNonNull(specification.named(action)).stream())
                 .distinct().toList();
         Successors successors = new Successors(specification, limits, new SecondJudge(specification, null), null, null, null);
         int length = most;

@@ -7,7 +7,7 @@ import dev.synod.replay.history.Linearized;
 import dev.synod.replay.history.Linearizer;
 import dev.synod.replay.history.Sequential;
 import dev.synod.replay.source.SpecException;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ final class HistoryWitness implements Sequential<State> {
     private final List<List<Value>> values = new ArrayList<>();
 
     private HistoryWitness(WitnessSteps steps, Map<String, dev.synod.engine.value.Value> part, List<State> initial,
-            List<LoggedEvent> events, List<History.Interval> calls) {
+            List<TraceEvent> events, List<History.Interval> calls) {
         this.part = part;
         this.steps = steps;
         this.initial = initial;
@@ -67,12 +67,12 @@ final class HistoryWitness implements Sequential<State> {
 
     /** Returns the end of a behaviour that explains all events; null if the trace is of another kind, or if none was found. */
     static WitnessSearch.@Nullable Node find(WitnessSteps steps, Map<String, dev.synod.engine.value.Value> part, List<State> initial,
-            List<LoggedEvent> events, int effort, Function<Linearizer<State>, @Nullable Linearized<State>> guess) {
+            List<TraceEvent> events, int effort, Function<Linearizer<State>, @Nullable Linearized<State>> guess) {
         List<History.Interval> calls = new ArrayList<>();
         Map<String, Integer> open = new HashMap<>();
         Map<String, Boolean> invokes = new HashMap<>();
         for (int at = 0; at < events.size(); at++) {
-            LoggedEvent event = events.get(at);
+            TraceEvent event = events.get(at);
             Integer call = open.remove(event.node());
             if (event.action() == null || !event.state().isEmpty()
                     || invokes.computeIfAbsent(event.action(), action -> call == null) != (call == null)) {

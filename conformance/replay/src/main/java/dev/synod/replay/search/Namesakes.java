@@ -2,8 +2,8 @@ package dev.synod.replay.search;
 
 import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.replay.specification.Symmetry;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.SentMessage;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import java.util.Collection;
@@ -38,7 +38,7 @@ final class Namesakes {
     }
 
     /** Notes the values of an event that a mismatch would not show. */
-    void note(LoggedEvent event) {
+    void note(TraceEvent event) {
         if (!event.details().checks().isEmpty()) {
             note(event.details().bindings().values());
         for (SentMessage sent : event.sent()) {

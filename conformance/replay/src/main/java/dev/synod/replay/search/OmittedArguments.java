@@ -8,7 +8,7 @@ import dev.synod.engine.value.LimitException;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.replay.values.Encoding;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ public final class OmittedArguments {
 
     /** Returns the arguments of each step between the states before and after an event; null if not all steps can be found. */
     public static @Nullable List<Map<String, dev.synod.trace.Value>> of(LoadedSpecification specification, EventReader reader,
-            LoggedEvent event, ReducedStates before, ReducedStates after) {
+            TraceEvent event, ReducedStates before, ReducedStates after) {
         if (!before.plain() || !after.plain() || before.states().size() > MOST_STATES || after.states().size() > MOST_STATES) {
             return null;
         }

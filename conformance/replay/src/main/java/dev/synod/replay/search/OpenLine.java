@@ -2,7 +2,7 @@ package dev.synod.replay.search;
 
 import dev.synod.engine.State;
 import dev.synod.engine.value.Value;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.reader.mapping.StepGroup;
 import java.util.List;
 import java.util.Objects;
@@ -16,10 +16,10 @@ import org.jspecify.annotations.NullMarked;
  * @param last  the step that was taken last
  */
 @NullMarked
-record OpenLine(State start, LoggedEvent last) {
+record OpenLine(State start, TraceEvent last) {
     /** Returns whether an event is a step of a line that has further steps. */
-    static boolean isContinued(LoggedEvent event) {
-        StepGroup group = StepGroup.of(event.plain());
+    static boolean isContinued(TraceEvent event) {
+        StepGroup group = StepGroup.of(event);
         return group != null && group.following() > 0;
     }
 
@@ -36,9 +36,9 @@ record OpenLine(State start, LoggedEvent last) {
     }
 
     /** Returns whether an event is the next step of this line. */
-    boolean continuesWith(LoggedEvent event) {
-        StepGroup group = Objects.requireNonNull(StepGroup.of(last.plain()));
-        return event.node().equals(last.node()) && new StepGroup(group.line(), group.following() - 1).equals(StepGroup.of(event.plain()));
+    boolean continuesWith(TraceEvent event) {
+        StepGroup group = Objects.requireNonNull(StepGroup.of(last));
+        return event.node().equals(last.node()) && new StepGroup(group.line(), group.following() - 1).equals(StepGroup.of(event));
     }
 
     /** Returns what is equal for two searches that can go on together. */

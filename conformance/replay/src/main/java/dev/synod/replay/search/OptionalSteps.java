@@ -1,6 +1,5 @@
 package dev.synod.replay.search;
 
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.TraceEvent;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +21,7 @@ final class OptionalSteps {
      * @param enabled looks for one that agrees with its arguments and checks; those alone decide whether it is enabled
      * @param notes   says whether either search may have missed one
      */
-    boolean mayBeLeftOut(LoggedEvent event, boolean taken, BooleanSupplier enabled, SearchNotes notes) {
+    boolean mayBeLeftOut(TraceEvent event, boolean taken, BooleanSupplier enabled, SearchNotes notes) {
         if (!event.details().optional()) {
             return false;
         }

@@ -1,7 +1,7 @@
 package dev.synod.replay.search;
 
 import dev.synod.replay.search.EventFootprints.Access;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 final class PostponedSteps {
     private static final Comparator<Step> IN_ORDER = Comparator.comparingLong(Step::position);
 
-    record Step(long position, LoggedEvent event, long line, Set<Access> accesses) {}
+    record Step(long position, TraceEvent event, long line, Set<Access> accesses) {}
 
     private final EventFootprints footprints;
     private final NavigableSet<Step> steps = new TreeSet<>(IN_ORDER);

@@ -4,7 +4,7 @@ import dev.synod.engine.State;
 import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.replay.values.InterchangeableValues;
 import dev.synod.replay.values.Renaming;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 
 /**
  * Makes sure that states which differ only in names are told apart by nothing while they are followed as one.
@@ -19,7 +19,7 @@ record SymmetryWatch(LoadedSpecification specification, EventReader reader) {
      *
      * @throws SearchEnd.NoSymmetry if a value is of a kind that cannot be renamed
      */
-    ReducedStates coarser(ReducedStates states, LoggedEvent event) {
+    ReducedStates coarser(ReducedStates states, TraceEvent event) {
         try {
             return specification.symmetry().blocks().isEmpty() ? states
                     : states.coarser(specification.symmetry(), reader.alike(event));

@@ -8,7 +8,7 @@ import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.specification.LoadedSpecification;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.syntax.Row;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ public final class Tables {
     }
 
     /** Returns the value of such a variable after an event, whatever its old values say. */
-    Value after(Variable variable, State from, LoggedEvent event, long line) {
+    Value after(Variable variable, State from, TraceEvent event, long line) {
         FunctionValue table = table(variable, from);
         for (Change change : changes(variable, event, line)) {
             table = with(table, change.key(), change.after());
@@ -69,7 +69,7 @@ public final class Tables {
     }
 
     /** Returns the first row of an event whose old value does not fit a state; null if all do. */
-    public @Nullable Mismatch mismatch(State from, LoggedEvent event, long line) {
+    public @Nullable Mismatch mismatch(State from, TraceEvent event, long line) {
         for (Variable variable : variables) {
             Map<Value, Change> earlier = new HashMap<>();
             for (Change change : changes(variable, event, line)) {
@@ -84,7 +84,7 @@ public final class Tables {
     }
 
     /** Returns the keys of an event's rows, each with whether it changes. */
-    Map<Value, Boolean> keys(Variable variable, LoggedEvent event, long line) {
+    Map<Value, Boolean> keys(Variable variable, TraceEvent event, long line) {
         Map<Value, Boolean> keys = new HashMap<>();
         for (Change change : changes(variable, event, line)) {
             keys.merge(change.key(), !Objects.equals(change.before(), change.after()), Boolean::logicalOr);
@@ -92,9 +92,9 @@ public final class Tables {
         return keys;
     }
 
-    private List<Change> changes(Variable variable, LoggedEvent event, long line) {
+    private List<Change> changes(Variable variable, TraceEvent event, long line) {
         List<Change> changes = new ArrayList<>();
-        for (Row row : Row.of(event.plain(), variable.name(), trace, line)) {
+        for (Row row : Row.of(event, variable.name(), trace, line)) {
             Value key = specification.values().decode(row.key());
             if (doubts != null) {
                 doubts.see(variable, key);

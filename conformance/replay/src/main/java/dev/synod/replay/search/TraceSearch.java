@@ -12,8 +12,7 @@ import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.replay.values.StateSet;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import java.math.BigInteger;
@@ -80,9 +79,9 @@ public final class TraceSearch {
     private PostponedSteps postponed;
 
     /** @param trace what errors call it */
-    public TraceSearch(Assignment assignment, String trace, LoggedHeader header) {
-        this(assignment, header.plain(), new EventReader(assignment.specification(), trace, header),
-                header.plain().hidden().stream().flatMap(action -> assignment.specification().named(action).stream()).distinct().toList(),
+    public TraceSearch(Assignment assignment, String trace, TraceHeader header) {
+        this(assignment, header, new EventReader(assignment.specification(), trace, header),
+                header.hidden().stream().flatMap(action -> assignment.specification().named(action).stream()).distinct().toList(),
                 Map.of(), new Candidates(assignment.places() == null && assignment.properties().isEmpty() ? null
                         : new PropertyTracker(assignment.specification(), assignment.properties(), assignment.places())));
         // What is known of the ways to a state need not be alike for states that differ only in names.
@@ -90,7 +89,7 @@ public final class TraceSearch {
                 && reader.tables().variables().isEmpty() && !reader.sends().isOn();
         mayPostpone = steps.allLogged && steps.hidden.isEmpty() && !reader.sends().isOn() && !specification.isConstrained()
                 && !assignment.second().isThere() && assignment.independence() == null
-                && (!header.plain().observed().isEmpty() || !reader.tables().variables().isEmpty());
+                && (!header.observed().isEmpty() || !reader.tables().variables().isEmpty());
     }
 
     /** Creates a copy of a search, which goes on by itself with these arguments of hidden actions. */
@@ -250,8 +249,8 @@ public final class TraceSearch {
     }
 
     /** Returns whether the last event is the first to violate some property on the way to one of the states. */
-    public boolean isFirstViolation(LoggedEvent event, State state) {
-        return !assignment.properties().isEmpty() && known.histories.isFirstViolatedAt(event.plain(), state);
+    public boolean isFirstViolation(TraceEvent event, State state) {
+        return !assignment.properties().isEmpty() && known.histories.isFirstViolatedAt(event, state);
     }
 
     /** Returns the variables in which the states differ; if there are none, those that the trace does not log. */
@@ -306,11 +305,11 @@ public final class TraceSearch {
      *
      * @throws TraceFormatException if the event names what the specification does not know
      */
-    public Outcome take(LoggedEvent event, long line) {
+    public Outcome take(TraceEvent event, long line) {
         if (mayPostpone && OpenLine.isContinued(event)) {
             stopPostponing();
         }
-        boolean waits = mayPostpone && OptionalSteps.isUncertain(event.plain()) && states().plain();
+        boolean waits = mayPostpone && OptionalSteps.isUncertain(event) && states().plain();
         if (waits || hasPostponed()) {
             DecodedEvent decoded = reader.read(event, line, states().states().get(0));
             if (waits && !decoded.plans().isEmpty()) {
@@ -374,7 +373,7 @@ public final class TraceSearch {
         }
     }
 
-    private Outcome takeNow(LoggedEvent event, long line) {
+    private Outcome takeNow(TraceEvent event, long line) {
         ReducedStates before = states();
         State lineStart = null;
         if (openLine != null && openLine.continuesWith(event)) {
@@ -411,9 +410,9 @@ public final class TraceSearch {
         }
         String doubt = doubts == null ? null : doubts.aboutUnloggedVariables();
         if (doubt != null && outcome instanceof Refused refused && !refused.event().plans().isEmpty()) {
-            LoggedEvent event = refused.event().event();
+            TraceEvent event = refused.event().event();
             if (refused.from().states().stream().anyMatch(state -> reader.tables().mismatch(state, event, line) == null)) {
-                return new Undecided(new Verdict.Unknown("no explanation was found for event " + event.n() + " (" + event.plain().describe()
+                return new Undecided(new Verdict.Unknown("no explanation was found for event " + event.n() + " (" + event.describe()
                         + "), but " + doubt, reader.unobserved()), Miss.Cause.OTHER);
             }
         }
@@ -431,7 +430,7 @@ public final class TraceSearch {
     }
 
     /** Returns whether an event may come next: it does not interrupt a line, or some state allows that. */
-    public boolean admits(LoggedEvent event) {
+    public boolean admits(TraceEvent event) {
         return openLine == null || openLine.continuesWith(event) || !settled().states().isEmpty();
     }
 
@@ -444,7 +443,7 @@ public final class TraceSearch {
         return openLine == null ? null : openLine.key();
     }
 
-    private Outcome takeStep(LoggedEvent event, long line) {
+    private Outcome takeStep(TraceEvent event, long line) {
         known.mayComeFirst = false;
         ReducedStates before = states();
         Miss lostBefore = known.lost;
@@ -461,7 +460,7 @@ public final class TraceSearch {
         }
     }
 
-    private Outcome advance(LoggedEvent event, long line) {
+    private Outcome advance(TraceEvent event, long line) {
         DecodedEvent read = null;
         if (direct != null && known.states.states().size() == 1 && known.states.plain() && !EventReader.isDetailed(event)) {
             read = reader.read(event, line, known.states.states().get(0));
@@ -479,7 +478,7 @@ public final class TraceSearch {
             known.detailed = true;
             known.lose(known.reduced ? Miss.other("hidden steps were left out that a logged expression may depend on") : null);
         }
-        if (known.symmetric && (known.detailed || (!steps.hidden.isEmpty() || !steps.allLogged || header.leavesOthersOpen(event.plain()))
+        if (known.symmetric && (known.detailed || (!steps.hidden.isEmpty() || !steps.allLogged || header.leavesOthersOpen(event))
                 && EventReader.isPartial(event))) {
             throw new SearchEnd.NoSymmetry();
         }
@@ -535,7 +534,7 @@ public final class TraceSearch {
                         && known.lost.text().startsWith(Successors.CANNOT_EVALUATE);
                 List<String> toLog = HelpfulVariables.bestFirst(reader.worthLogging(), specification.variables(), known.states.states());
                 return new Undecided(new Verdict.Unknown("no explanation was found for event " + event.n() + " ("
-                        + event.plain().describe() + "), but " + (failedEarlier ? "at an earlier event " : "") + known.lost,
+                        + event.describe() + "), but " + (failedEarlier ? "at an earlier event " : "") + known.lost,
                         undefined ? List.of() : toLog), known.lost.cause());
             }
             return new Refused(decoded, tried);
@@ -553,7 +552,7 @@ public final class TraceSearch {
      *
      * @return whether it could
      */
-    public boolean adopt(LoggedEvent event, long line) {
+    public boolean adopt(TraceEvent event, long line) {
         if (!steps.allLogged || known.lost != null || !known.states.plain()
                 || !reader.given(known.states.states().get(0), event, reader.node(event), line).isComplete()) {
             return false;
@@ -563,7 +562,7 @@ public final class TraceSearch {
             State given = reader.given(state, event, reader.node(event), line);
             State kept = adopted.keep(given);
             if (known.histories != null) {
-                known.histories.step(state, kept, new PropertyTracker.Occasion(event.plain(), line, false), NOTHING);
+                known.histories.step(state, kept, new PropertyTracker.Occasion(event, line, false), NOTHING);
             }
         }
         known.states = ReducedStates.of(adopted.list());
@@ -573,7 +572,7 @@ public final class TraceSearch {
         return true;
     }
 
-    private Undecided tooMany(LoggedEvent event, ReducedStates states) {
+    private Undecided tooMany(TraceEvent event, ReducedStates states) {
         Miss miss = Miss.candidates("more than " + limits.candidates() + " states explain the trace up to event " + event.n()
                 + (states.plain() ? "" : ", even where those that differ only in names count as one"), limits);
         return new Undecided(new Verdict.Unknown(miss.text(), differing(states)), miss.cause());
@@ -598,13 +597,13 @@ public final class TraceSearch {
      *
      * @return whether all events are explained; if not, that says nothing, and the search is of no more use
      */
-    public boolean guess(List<LoggedEvent> events) {
+    public boolean guess(List<TraceEvent> events) {
         if (header.self() == null || steps.hidden.isEmpty() || known.histories != null || !known.states.plain()
                 || known.states.states().size() != 1) {
             return false;
         }
         WitnessSteps moves = new WitnessSteps(specification, reader, steps.successors, steps.hidden, events,
-                events.stream().mapToLong(LoggedEvent::n).toArray(), new SearchNotes());
+                events.stream().mapToLong(TraceEvent::n).toArray(), new SearchNotes());
         WitnessSearch.Node last;
         try {
             last = onLoggedRows(() -> HistoryWitness.find(moves, steps.hiddenArguments, known.states.states(), events,
@@ -625,11 +624,11 @@ public final class TraceSearch {
      * @param lines the line of each event
      * @param brief whether to give up early, because another search is still to come
      */
-    public Searched witness(List<LoggedEvent> events, long[] lines, EventOrder order, boolean brief) {
+    public Searched witness(List<TraceEvent> events, long[] lines, EventOrder order, boolean brief) {
         return onLoggedRows(() -> findWitness(events, lines, order, brief));
     }
 
-    private Searched findWitness(List<LoggedEvent> events, long[] lines, EventOrder order, boolean brief) {
+    private Searched findWitness(List<TraceEvent> events, long[] lines, EventOrder order, boolean brief) {
         SearchNotes notes = new SearchNotes();
         WitnessSteps moves = new WitnessSteps(specification, reader, steps.successors, steps.hidden, events, lines, notes);
         moves.begin(known.states.states());
@@ -644,7 +643,7 @@ public final class TraceSearch {
         if (last == null) {
             known.states = ReducedStates.of(search.furthestStates());
             int index = search.unexplained();
-            LoggedEvent event = events.get(index);
+            TraceEvent event = events.get(index);
             // This search compares an omitted variable at every step of a line, which is more than the line says.
             boolean strict = (order.equals(EventOrder.LISTED) ? events.subList(0, at + 1) : events).stream()
                     .anyMatch(OpenLine::isContinued);
@@ -653,7 +652,7 @@ public final class TraceSearch {
             }
             notes.miss("variables that change and change back within one line were not followed");
             return new Searched(at, new Undecided(new Verdict.Unknown("no explanation was found for event " + event.n() + " ("
-                    + event.plain().describe() + "), but " + notes.missed(), toBlame()), notes.missed().cause()));
+                    + event.describe() + "), but " + notes.missed(), toBlame()), notes.missed().cause()));
         }
         moves.follow(last, known.histories, known::count);
         known.states = ReducedStates.of(List.of(last.state()));

@@ -7,7 +7,7 @@ import dev.synod.engine.value.Value;
 import dev.synod.replay.messages.MissingSends;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.specification.LoadedSpecification;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class WitnessSteps implements WitnessSearch.Steps {
     private final EventReader reader;
     private final Successors successors;
     private final List<Plan> hidden;
-    private final List<LoggedEvent> events;
+    private final List<TraceEvent> events;
     private final long[] lines;
     private final SearchNotes notes;
     private final Map<Integer, DecodedEvent> decoded = new HashMap<>();
@@ -39,7 +39,7 @@ final class WitnessSteps implements WitnessSearch.Steps {
     /** Null before {@link #begin}. */
     private @Nullable MissingSends missingSends;
 
-    WitnessSteps(LoadedSpecification specification, EventReader reader, Successors successors, List<Plan> hidden, List<LoggedEvent> events,
+    WitnessSteps(LoadedSpecification specification, EventReader reader, Successors successors, List<Plan> hidden, List<TraceEvent> events,
             long[] lines, SearchNotes notes) {
         this.specification = specification;
         this.reader = reader;
@@ -180,13 +180,13 @@ final class WitnessSteps implements WitnessSearch.Steps {
         int count = 0;
         for (WitnessSearch.Node node : path) {
             int position = taken.get(count) < 0 ? count : taken.get(count);
-            LoggedEvent event = events.get(position);
+            TraceEvent event = events.get(position);
             if (histories != null) {
-                histories.step(from, node.state(), new PropertyTracker.Occasion(event.plain(), lines[position], node.depth() > 0),
+                histories.step(from, node.state(), new PropertyTracker.Occasion(event, lines[position], node.depth() > 0),
                         node.places());
                 histories.advance();
             }
-            if (node.depth() == 0 && !node.action().isEmpty() && !event.details().stutter() && !OptionalSteps.isUncertain(event.plain())) {
+            if (node.depth() == 0 && !node.action().isEmpty() && !event.details().stutter() && !OptionalSteps.isUncertain(event)) {
                 explained.accept(node.action());
             }
             count += node.depth() == 0 ? 1 : 0;

@@ -9,7 +9,6 @@ import dev.synod.replay.minimise.Minimiser.Minimised;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.PropertyChoice;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceWriter;
@@ -205,10 +204,10 @@ class MinimiserTest {
         for (int i = 0; i < events.size(); i += 1 + i % 3) {
             some.add(events.get(i));
         }
-        List<LoggedEvent> renumbered = Minimiser.renumbered(some.stream().map(LoggedEvent::of).toList());
+        List<TraceEvent> renumbered = Minimiser.renumbered(some);
         Map<String, Long> own = new LinkedHashMap<>();
         for (int i = 0; i < some.size(); i++) {
-            TraceEvent event = renumbered.get(i).plain();
+            TraceEvent event = renumbered.get(i);
             assertThat(event.n()).isEqualTo(i + 1);
             assertThat(event.clock().get(event.node())).isEqualTo(own.merge(event.node(), 1L, Long::sum));
             // It knows of the same events that are left as before.

@@ -1,8 +1,6 @@
 package dev.synod.trace.reader;
 
 import dev.synod.trace.EventDetails;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEnding;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -70,9 +68,9 @@ public class CausalMerge implements Closeable {
             differs(source, "self", first.self(), source.header().self());
             differs(source, "observed", first.observed(), source.header().observed());
             differs(source, "shared", first.shared(), source.header().shared());
-            differs(source, "network", sources.get(0).loggedHeader().networks(), source.loggedHeader().networks());
-            differs(source, TraceHeader.DROPPED_MESSAGES, sources.get(0).loggedHeader().hasDroppedMessages(),
-                    source.loggedHeader().hasDroppedMessages());
+            differs(source, "network", sources.get(0).header().networks(), source.header().networks());
+            differs(source, TraceHeader.DROPPED_MESSAGES, sources.get(0).header().hasDroppedMessages(),
+                    source.header().hasDroppedMessages());
             differs(source, "hidden", first.hidden(), source.header().hidden());
             differs(source, "optional", first.optional(), source.header().optional());
             differs(source, "absent", first.sampled(), source.header().sampled());
@@ -148,11 +146,6 @@ public class CausalMerge implements Closeable {
     /** Returns the common header of all logs. It tells all that they say of the initial state, and the source of the first. */
     public TraceHeader header() {
         return header;
-    }
-
-    /** Returns the common header with its networks. */
-    public LoggedHeader loggedHeader() {
-        return logs.get(0).source.loggedHeader().withPlain(header);
     }
 
     /** Returns the names of the specification that the logs' mapping uses, as of a single log. */
@@ -255,12 +248,6 @@ public class CausalMerge implements Closeable {
 
     /** Returns the event at a position of a log, from 0, or null at its end. */
     public TraceEvent event(int log, long position) {
-        LoggedEvent event = loggedEvent(log, position);
-        return event == null ? null : event.plain();
-    }
-
-    /** Returns such an event with the messages that it sends. */
-    public LoggedEvent loggedEvent(int log, long position) {
         Entry entry = logs.get(log).at(position);
         return entry == null ? null : entry.event;
     }
@@ -378,9 +365,9 @@ public class CausalMerge implements Closeable {
         while (seen.add(log)) {
             log = waitsFor(next(log, cut), log, cut);
         }
-        LoggedEvent event = next(log, cut).event;
+        TraceEvent event = next(log, cut).event;
         int on = waitsFor(next(log, cut), log, cut);
-        LoggedEvent other = next(on, cut).event;
+        TraceEvent other = next(on, cut).event;
         if (event.details().time() != null) {
             return new TraceFormatException(name(log), line(log, cut[log]), 0, "times or clocks by which this event comes both before "
                     + "and after that at " + name(on) + ":" + line(on, cut[on]), "times that agree with the order of each log and the clocks",
@@ -436,7 +423,7 @@ public class CausalMerge implements Closeable {
 
     /** An event of a log. */
     private static final class Entry {
-        private final LoggedEvent event;
+        private final TraceEvent event;
         private final long line;
         /** The process's own count. */
         private final long own;
@@ -451,7 +438,7 @@ public class CausalMerge implements Closeable {
         /** Of the times from this event on, the one that ends first, once that was asked. */
         private EventDetails.Time earliest;
 
-        Entry(LoggedEvent event, Map<String, Long> clock, long own, long line) {
+        Entry(TraceEvent event, Map<String, Long> clock, long own, long line) {
             this.event = event;
             this.clock = clock;
             this.own = own;
@@ -477,7 +464,7 @@ public class CausalMerge implements Closeable {
         private long lastLine;
         /** The time that starts last among those read. */
         private EventDetails.Time latest;
-        private LoggedEvent previous;
+        private TraceEvent previous;
         private String gap;
         private boolean ended;
         /** Whether the event read last is an optional step. */
@@ -489,7 +476,7 @@ public class CausalMerge implements Closeable {
 
         Entry at(long position) {
             while (!ended && position >= first + window.size()) {
-                LoggedEvent event = source.nextLogged();
+                TraceEvent event = source.next();
                 if (event == null) {
                     ended = true;
                 } else {
@@ -533,7 +520,7 @@ public class CausalMerge implements Closeable {
             return source.header().options().skew();
         }
 
-        private void check(LoggedEvent event) {
+        private void check(TraceEvent event) {
             Map<String, Long> clock = event.clock();
             EventDetails.Time time = event.details().time();
             if (clock == null && (time == null || previous != null && previous.clock() != null)) {

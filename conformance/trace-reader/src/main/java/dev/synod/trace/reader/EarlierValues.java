@@ -1,8 +1,7 @@
 package dev.synod.trace.reader;
 
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEnding;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
@@ -14,10 +13,10 @@ import java.util.Map;
  * A log of which some lines give the variables as they were before the event. These values are those behind the event before,
  * or of the initial state; so each event waits for the next one.
  */
-final class EarlierValues extends ForwardingLoggedTrace {
+final class EarlierValues extends ForwardingTrace {
     private final LoadedMapping mapping;
     private final TraceHeader header;
-    private LoggedEvent next;
+    private TraceEvent next;
     private long nextLine;
     private long line;
 
@@ -35,19 +34,19 @@ final class EarlierValues extends ForwardingLoggedTrace {
     }
 
     private void read() {
-        next = source.nextLogged();
+        next = source.next();
         nextLine = source.line();
     }
 
     /** Returns the known values of a state together with those that the next event gives. */
     private Map<String, Value> with(Map<String, Value> known) {
         Map<String, Value> all = new LinkedHashMap<>(known);
-        if (next != null && mapping.logsEarlierValues(next.plain())) {
+        if (next != null && mapping.logsEarlierValues(next)) {
             next.state().forEach((variable, value) -> {
                 Value other = value == Value.UNLOGGED ? value : all.put(variable, value);
                 if (other != null && other != Value.UNLOGGED && !other.equals(value)) {
                     throw new TraceFormatException(source.name(), nextLine, 0, variable + " = " + value + " before "
-                            + next.plain().describe(), variable + " = " + other + ", as it was left",
+                            + next.describe(), variable + " = " + other + ", as it was left",
                             "Something changed it that the log does not record: log that too, or correct the mapping");
                 }
             });
@@ -56,20 +55,20 @@ final class EarlierValues extends ForwardingLoggedTrace {
     }
 
     @Override
-    public LoggedEvent nextLogged() {
+    public TraceEvent next() {
         if (next == null) {
             return null;
         }
-        LoggedEvent event = next;
+        TraceEvent event = next;
         line = nextLine;
-        Map<String, Value> own = mapping.logsEarlierValues(event.plain()) ? header.sampled(Map.of()) : event.state();
+        Map<String, Value> own = mapping.logsEarlierValues(event) ? header.sampled(Map.of()) : event.state();
         read();
         return event.withState(with(own));
     }
 
     @Override
-    public LoggedHeader loggedHeader() {
-        return source.loggedHeader().withPlain(header);
+    public TraceHeader header() {
+        return header;
     }
 
     @Override

@@ -3,15 +3,11 @@ package dev.synod.trace.reader;
 import dev.synod.trace.TraceEnding;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
  * A trace that is read by way of another one. Whoever looks on while a trace is read extends it, so that nothing of what the trace tells is
  * lost: a replay that does not hear how the run ended says ok of a program that failed.
- *
- * <p>A subclass may change what {@link #next} returns, so the messages of events are not passed on, and a trace that has some is
- * at best unknown. To keep them, extend {@link ForwardingLoggedTrace}.
  */
 public abstract class ForwardingTrace implements TraceSource {
     /** The trace that is read. */
@@ -94,13 +90,7 @@ public abstract class ForwardingTrace implements TraceSource {
 
     @Override
     public List<String> notes() {
-        if (source.loggedHeader().networks().isEmpty() || !loggedHeader().networks().isEmpty()) {
-            return source.notes();
-        }
-        List<String> notes = new ArrayList<>(source.notes());
-        notes.add("its messages are not checked, because " + getClass().getName() + " does not pass them on. Let it extend "
-                + "ForwardingLoggedTrace");
-        return notes;
+        return source.notes();
     }
 
     @Override

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
@@ -54,7 +52,7 @@ public final class ItfReader implements TraceSource {
     private final LoadedMapping given;
     private final JsonNode file;
     private final Map<String, Value> constants;
-    private final LoggedHeader header;
+    private final TraceHeader header;
     private final EventMapper mapper;
     private final List<JsonNode> states = new ArrayList<>();
     private final List<Integer> numbers = new ArrayList<>();
@@ -149,7 +147,7 @@ public final class ItfReader implements TraceSource {
             source.put("loop", Value.of(Math.min(loop.intValue(), states.size() - 1)));
             said = said.withSource(source);
         }
-        this.header = LoggedHeader.of(modelValues.in(said)).withNetworks(mapping.keys().networks);
+        this.header = modelValues.in(said).withNetworks(mapping.keys().networks);
     }
 
     /**
@@ -309,27 +307,16 @@ public final class ItfReader implements TraceSource {
 
     @Override
     public TraceHeader header() {
-        return header.plain();
-    }
-
-    @Override
-    public LoggedHeader loggedHeader() {
         return header;
     }
 
     @Override
     public TraceEvent next() {
-        LoggedEvent event = nextLogged();
-        return event == null ? null : event.plain();
-    }
-
-    @Override
-    public LoggedEvent nextLogged() {
         if (next >= states.size()) {
             return null;
         }
         int at = next++;
-        LoggedEvent event = mapper.events(at, states.get(at), numbers.get(at), null).get(0);
+        TraceEvent event = mapper.events(at, states.get(at), numbers.get(at), null).get(0);
         use.met(null, List.of(event), states.get(at));
         return modelValues.in(event);
     }

@@ -1,7 +1,6 @@
 package dev.synod.trace.reader;
 
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * decides both before any step is validated: which variable a qualified name of Quint is, and how a variant is represented.
  */
 @NullMarked
-final class ItfStates extends ForwardingLoggedTrace {
+final class ItfStates extends ForwardingTrace {
     private static final String QUALIFIER = "::";
 
     private final Map<String, String> names = new LinkedHashMap<>();
@@ -75,13 +74,13 @@ final class ItfStates extends ForwardingLoggedTrace {
     }
 
     @Override
-    public LoggedHeader loggedHeader() {
-        return source.loggedHeader().withPlain(header);
+    public TraceHeader header() {
+        return header;
     }
 
     @Override
-    public @Nullable LoggedEvent nextLogged() {
-        LoggedEvent event = source.nextLogged();
+    public @Nullable TraceEvent next() {
+        TraceEvent event = source.next();
         return event == null ? null : variants.in(event.withState(renamed(event.state())));
     }
 }

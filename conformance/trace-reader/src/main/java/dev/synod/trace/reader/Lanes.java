@@ -1,7 +1,7 @@
 package dev.synod.trace.reader;
 
 import dev.synod.trace.EventDetails;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
@@ -44,7 +44,7 @@ final class Lanes {
         IdentityHashMap<Entry, Long> ranks = new IdentityHashMap<>();
         Entry previous = null;
         boolean intervals = hasIntervals(log.header()) || mayOverlap(log.header());
-        for (LoggedEvent event = log.nextLogged(); event != null; event = log.nextLogged()) {
+        for (TraceEvent event = log.next(); event != null; event = log.next()) {
             event = intervals ? event.withClock(null) : event;
             Entry entry = new Entry(event, log.line(), ListedTrace.beginsRecord(log));
             EventDetails.Time time = event.details().time();
@@ -113,7 +113,7 @@ final class Lanes {
         List<Entry> widened = new ArrayList<>(entries);
         long earliest = Long.MAX_VALUE;
         for (int i = latest.length - 1; i >= 0; i--) {
-            LoggedEvent event = entries.get(i).event();
+            TraceEvent event = entries.get(i).event();
             earliest = Math.min(earliest, time(entries.get(i)).start());
             widened.set(i, new Entry(event.withDetails(event.details().withTime(new EventDetails.Time(earliest, latest[i]))),
                     entries.get(i).line(), entries.get(i).beginsRecord()));
@@ -180,7 +180,7 @@ final class Lanes {
         return Collections.unmodifiableList(lanes);
     }
 
-    private static boolean follows(LoggedEvent event, LoggedEvent last, TraceHeader header) {
+    private static boolean follows(TraceEvent event, TraceEvent last, TraceHeader header) {
         EventDetails.Time earlier = last.details().time();
         EventDetails.Time later = event.details().time();
         return earlier == null || later == null
@@ -194,7 +194,7 @@ final class Lanes {
         long[] cut = new long[merge.size()];
         for (List<Integer> enabled = merge.enabled(cut); !enabled.isEmpty(); enabled = merge.enabled(cut)) {
             int lane = enabled.get(0);
-            entries.add(new Entry(merge.loggedEvent(lane, cut[lane]), merge.line(lane, cut[lane]), false));
+            entries.add(new Entry(merge.event(lane, cut[lane]), merge.line(lane, cut[lane]), false));
             cut[lane]++;
         }
         if (merge.left(cut) > 0) {

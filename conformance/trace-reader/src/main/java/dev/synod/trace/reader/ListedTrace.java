@@ -1,7 +1,5 @@
 package dev.synod.trace.reader;
 
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import java.util.Iterator;
@@ -14,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A trace that is in memory. Where it is a part or a reordering of another one, the rest of what it says is that one's. */
 @NullMarked
-public final class ListedTrace extends ForwardingLoggedTrace {
+public final class ListedTrace extends ForwardingTrace {
     private final Iterator<Entry> entries;
     private final boolean countsSkipped;
     private final List<String> notes;
@@ -25,15 +23,10 @@ public final class ListedTrace extends ForwardingLoggedTrace {
     private boolean over;
 
     /** An event and its line. It begins a record if it is known not to be a further step of the record before it. */
-    record Entry(LoggedEvent event, long line, boolean beginsRecord) {}
+    record Entry(TraceEvent event, long line, boolean beginsRecord) {}
 
     /** The name and the header of a complete trace that is part of no other one. */
-    private record Heading(String name, LoggedHeader loggedHeader) implements TraceSource {
-        @Override
-        public TraceHeader header() {
-            return loggedHeader.plain();
-        }
-
+    private record Heading(String name, TraceHeader header) implements TraceSource {
         @Override
         public @Nullable TraceEvent next() {
             return null;
@@ -61,7 +54,7 @@ public final class ListedTrace extends ForwardingLoggedTrace {
     }
 
     /** Returns a complete trace of these events. Their numbers and lines count from 1. */
-    public static ListedTrace of(String name, LoggedHeader header, List<LoggedEvent> events) {
+    public static ListedTrace of(String name, TraceHeader header, List<TraceEvent> events) {
         List<Entry> entries = IntStream.range(0, events.size()).mapToObj(i -> new Entry(events.get(i), i + 1L, false)).toList();
         return new ListedTrace(new Heading(name, header), entries, true);
     }
@@ -90,7 +83,7 @@ public final class ListedTrace extends ForwardingLoggedTrace {
     }
 
     @Override
-    public @Nullable LoggedEvent nextLogged() {
+    public @Nullable TraceEvent next() {
         over = !entries.hasNext();
         if (over) {
             return null;

@@ -1,7 +1,7 @@
 package dev.synod.trace.reader;
 
 import dev.synod.trace.EventDetails;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
@@ -94,7 +94,7 @@ public final class LogFiles {
     /** Reads a trace, and returns whether its times allow another order than that of its lines. */
     public static boolean hasOverlaps(TraceSource trace) {
         long end = Long.MIN_VALUE;
-        for (LoggedEvent event = trace.nextLogged(); event != null; event = trace.nextLogged()) {
+        for (TraceEvent event = trace.next(); event != null; event = trace.next()) {
             EventDetails.Time time = event.details().time();
             if (time == null || time.start() <= end) {
                 return time != null;
@@ -106,10 +106,10 @@ public final class LogFiles {
 
     /** Returns one of several logs, without its times if they only count within its own process. */
     public static TraceSource amongOthers(TraceSource log) {
-        return !Lanes.mayOverlap(log.header()) ? log : new ForwardingLoggedTrace(log) {
+        return !Lanes.mayOverlap(log.header()) ? log : new ForwardingTrace(log) {
             @Override
-            public @Nullable LoggedEvent nextLogged() {
-                LoggedEvent event = super.nextLogged();
+            public @Nullable TraceEvent next() {
+                TraceEvent event = super.next();
                 return event == null ? null : event.withDetails(event.details().withTime(null));
             }
         };

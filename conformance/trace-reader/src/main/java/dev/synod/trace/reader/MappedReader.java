@@ -2,8 +2,6 @@ package dev.synod.trace.reader;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
@@ -36,7 +34,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
     private final String name;
     private final LoadedMapping mapping;
     private final EventMapper mapper;
-    private final LoggedHeader header;
+    private final TraceHeader header;
     private final CausalOrder order;
     private final boolean live;
     private final PendingEvents coming;
@@ -63,7 +61,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
         this.name = name;
         this.mapping = mapping;
         this.mapper = new EventMapper(mapping, name);
-        this.header = LoggedHeader.of(header).withNetworks(mapping.keys().networks);
+        this.header = header.withNetworks(mapping.keys().networks);
         this.setup = new SetupLines(mapping, mapper);
         this.skips = new SkipWatch(mapping, mapper, header.initial());
         this.use = new MappingUse(mapping);
@@ -160,22 +158,11 @@ public final class MappedReader extends MappedLog implements TraceSource {
 
     @Override
     public TraceHeader header() {
-        return header.plain();
-    }
-
-    @Override
-    public LoggedHeader loggedHeader() {
         return header;
     }
 
     @Override
     public TraceEvent next() {
-        LoggedEvent event = nextLogged();
-        return event == null ? null : event.plain();
-    }
-
-    @Override
-    public LoggedEvent nextLogged() {
         while (!coming.hasFinished() && !complete && !exhausted) {
             JsonNode json = records.next();
             if (json == null) {
@@ -233,25 +220,25 @@ public final class MappedReader extends MappedLog implements TraceSource {
             clocks.skipped(json, line);
             return;
         }
-        List<LoggedEvent> steps = mapper.events(events + 1, json, line, rule);
+        List<TraceEvent> steps = mapper.events(events + 1, json, line, rule);
         if (json instanceof WholeRecords.Unfinished) {
-            steps = steps.stream().map(LoggedEvent::asInterrupted).toList();
+            steps = steps.stream().map(TraceEvent::asInterrupted).toList();
         }
-        LoggedEvent last = steps.get(steps.size() - 1);
+        TraceEvent last = steps.get(steps.size() - 1);
         if (rule != null && rule.onlySends()) {
             use.met(rule, steps, json);
             clocks.skipped(json, line);
             coming.addSends(last, line);
             return;
         }
-        skips.met(last.plain(), json);
+        skips.met(last, json);
         use.met(rule, steps, json);
-        clocks.met(last.plain());
+        clocks.met(last);
         if (mapping.keys().time != null) {
-            span.add(mapping.keys().time, json, last.plain(), line);
+            span.add(mapping.keys().time, json, last, line);
         }
         if (order != null) {
-            order.check(steps.get(0).plain(), line, clocks::count);
+            order.check(steps.get(0), line, clocks::count);
         }
         events += steps.size();
         coming.addAll(steps, line);

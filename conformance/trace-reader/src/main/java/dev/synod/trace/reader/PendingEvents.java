@@ -1,7 +1,7 @@
 package dev.synod.trace.reader;
 
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.SentMessage;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import java.util.ArrayDeque;
@@ -29,10 +29,10 @@ final class PendingEvents {
     private static final class Pending {
         private final long line;
         private final boolean beginsRecord;
-        private LoggedEvent event;
+        private TraceEvent event;
         private boolean isLastOfNode;
 
-        Pending(LoggedEvent event, long line, boolean beginsRecord) {
+        Pending(TraceEvent event, long line, boolean beginsRecord) {
             this.event = event;
             this.line = line;
             this.beginsRecord = beginsRecord;
@@ -45,14 +45,14 @@ final class PendingEvents {
     }
 
     /** Adds the steps for which one record stands. */
-    void addAll(List<LoggedEvent> steps, long at) {
+    void addAll(List<TraceEvent> steps, long at) {
         for (int i = 0; i < steps.size(); i++) {
             add(new Pending(steps.get(i), at, i == 0));
         }
     }
 
     private void add(Pending pending) {
-        LoggedEvent event = pending.event;
+        TraceEvent event = pending.event;
         queue.add(pending);
         // A line that only reports the state, between a step and its messages, does not take them.
         if (waitsForSends && !event.details().stutter()) {
@@ -65,7 +65,7 @@ final class PendingEvents {
     }
 
     /** Adds the messages of a line that only sends to the last step of its node. */
-    void addSends(LoggedEvent sends, long at) {
+    void addSends(TraceEvent sends, long at) {
         Pending step = lastOfNode.get(sends.node());
         if (step == null) {
             throw new TraceFormatException(trace, at, 0, "a message of " + sends.node() + " before its first step",
@@ -92,7 +92,7 @@ final class PendingEvents {
         return !queue.isEmpty() && !queue.element().isLastOfNode;
     }
 
-    @Nullable LoggedEvent poll() {
+    @Nullable TraceEvent poll() {
         Pending first = queue.poll();
         line = first == null ? 0 : first.line;
         beginsRecord = first != null && first.beginsRecord;

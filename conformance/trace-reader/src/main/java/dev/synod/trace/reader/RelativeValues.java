@@ -1,8 +1,8 @@
 package dev.synod.trace.reader;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.Printable;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import dev.synod.trace.ValueChanges;
@@ -43,17 +43,17 @@ final class RelativeValues {
     }
 
     /** Returns the next event of the file, with whole values if it is relative. */
-    LoggedEvent next(LoggedEvent event, boolean isRelative, long line) {
-        LoggedEvent whole = isRelative ? event.withState(whole(event, line)) : event;
+    TraceEvent next(TraceEvent event, boolean isRelative, long line) {
+        TraceEvent whole = isRelative ? event.withState(whole(event, line)) : event;
         whole.state().forEach((variable, value) -> last.put(place(variable, event), value));
         return whole;
     }
 
-    private List<String> place(String variable, LoggedEvent event) {
+    private List<String> place(String variable, TraceEvent event) {
         return observed.contains(variable) ? List.of(variable, event.node()) : List.of(variable);
     }
 
-    private Map<String, Value> whole(LoggedEvent event, long line) {
+    private Map<String, Value> whole(TraceEvent event, long line) {
         Map<String, Value> state = new LinkedHashMap<>(event.state());
         state.replaceAll((variable, value) -> !ValueChanges.isChange(value) ? value
                 : Optional.ofNullable(last.get(place(variable, event))).flatMap(before -> ValueChanges.applied(before, value))

@@ -92,7 +92,7 @@ public final class RotatedLogs {
      */
     public static TraceSource open(List<Path> parts, @Nullable Charset encoding, Function<InputStream, TraceSource> reader) {
         Joined joined = new Joined(parts.iterator(), encoding);
-        return new ForwardingLoggedTrace(reader.apply(Utf8Input.converted(joined))) {
+        return new ForwardingTrace(reader.apply(Utf8Input.converted(joined))) {
             @Override
             public List<String> notes() {
                 return Stream.concat(source.notes().stream(),

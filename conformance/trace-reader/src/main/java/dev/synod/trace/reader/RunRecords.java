@@ -2,7 +2,7 @@ package dev.synod.trace.reader;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
@@ -92,8 +92,8 @@ final class RunRecords {
         try {
             for (RunLines.Line line : run.unpacked()) {
                 if (mapping.isStep(line.json()) && !mapping.mayBeSetup(line.json())) {
-                    List<LoggedEvent> steps = mapper.events(1, line.json(), line.number(), mapping.rule(line.json()));
-                    watch.met(steps.get(steps.size() - 1).plain(), line.json());
+                    List<TraceEvent> steps = mapper.events(1, line.json(), line.number(), mapping.rule(line.json()));
+                    watch.met(steps.get(steps.size() - 1), line.json());
                 }
             }
         } catch (TraceFormatException | Pointers.Ambiguous | Condition.Undecided e) {

@@ -1,7 +1,6 @@
 package dev.synod.trace.reader;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a ShiViz log without a mapping: the text of each event is an action, {@code Name} or {@code Name(p = value, ...)}. */
 @NullMarked
-final class ShiVizCalls extends ForwardingLoggedTrace {
+final class ShiVizCalls extends ForwardingTrace {
     private static final Pattern CALL = Pattern.compile("\\s*+(\\w++)(?:\\((.*)\\))?\\s*+");
     private static final String MAPPING = "{\"format\":\"synod-mapping/1\",\"log\":\"shiviz\",\"action\":\"/event\",\"ignore\":[\"\"]}";
 
@@ -39,8 +38,8 @@ final class ShiVizCalls extends ForwardingLoggedTrace {
     }
 
     @Override
-    public @Nullable LoggedEvent nextLogged() {
-        LoggedEvent event = source.nextLogged();
+    public @Nullable TraceEvent next() {
+        TraceEvent event = source.next();
         if (event == null) {
             return null;
         }
@@ -57,8 +56,7 @@ final class ShiVizCalls extends ForwardingLoggedTrace {
             }
             // The log does not say which constant null stands for, so such an argument is searched for.
             args.values().removeIf(value -> ValueJson.text(value).contains("{\"#model\":\"null\"}"));
-            return event.withPlain(
-                    new TraceEvent(event.n(), event.node(), event.clock(), call.group(1), args.isEmpty() ? null : args, Map.of()));
+            return new TraceEvent(event.n(), event.node(), event.clock(), call.group(1), args.isEmpty() ? null : args, Map.of());
         } catch (Mismatch e) {
             throw new TraceFormatException(name(), line(), 0, e.found(), e.expected(),
                     "Say what the events mean in a mapping with \"log\":\"shiviz\" (--mapping)");

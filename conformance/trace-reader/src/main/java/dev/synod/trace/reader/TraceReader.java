@@ -4,8 +4,6 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.Printable;
 import dev.synod.trace.SentMessage;
 import dev.synod.trace.TraceEnding;
@@ -57,7 +55,7 @@ public final class TraceReader implements TraceSource {
 
     private final Lines lines;
     private final String name;
-    private LoggedHeader header;
+    private TraceHeader header;
     private final CausalOrder order;
     /** Null unless the trace is one part of a run. */
     private final RelativeValues relative;
@@ -84,13 +82,12 @@ public final class TraceReader implements TraceSource {
             throw error(0, "an empty file", "a header line",
                     "A trace begins with a line {\"format\":\"" + TraceHeader.FORMAT + "\",\"spec\":...}");
         }
-        LoggedHeader logged = parse(line -> new HeaderParser(line).read());
-        this.header = logged;
+        this.header = parse(line -> new HeaderParser(line).read());
         this.order = part ? null : new CausalOrder(name);
-        this.relative = part ? new RelativeValues(name, logged.plain().observed()) : null;
+        this.relative = part ? new RelativeValues(name, header.observed()) : null;
         this.live = live;
-        this.loggable = new HashSet<>(header.plain().observed());
-        loggable.addAll(header.plain().shared());
+        this.loggable = new HashSet<>(header.observed());
+        loggable.addAll(header.shared());
         this.plain = new PlainEvents(loggable);
     }
 
@@ -160,7 +157,7 @@ public final class TraceReader implements TraceSource {
             throw new UncheckedIOException(e);
         }
         TraceReader second = new TraceReader(Utf8Input.converted(text), name, part, live);
-        second.header = first.header.withPlain(header.completed());
+        second.header = header.completed();
         return second;
     }
 
@@ -207,11 +204,6 @@ public final class TraceReader implements TraceSource {
     /** Returns the trace's header, never null. */
     @Override
     public TraceHeader header() {
-        return header == null ? null : header.plain();
-    }
-
-    @Override
-    public LoggedHeader loggedHeader() {
         return header;
     }
 
@@ -252,12 +244,6 @@ public final class TraceReader implements TraceSource {
      */
     @Override
     public TraceEvent next() {
-        LoggedEvent event = nextLogged();
-        return event == null ? null : event.plain();
-    }
-
-    @Override
-    public LoggedEvent nextLogged() {
         newIds = Map.of();
         heldLine = 0;
         while (!atEnd && !held.hasWhole()) {
@@ -304,14 +290,14 @@ public final class TraceReader implements TraceSource {
     }
 
     private EventParser.Parsed parseEvent(Text text, long n) {
-        LoggedEvent event = plain.read(text.buffer(), text.start(), text.length(), n);
+        TraceEvent event = plain.read(text.buffer(), text.start(), text.length(), n);
         return event != null ? new EventParser.Parsed(event, null, Map.of(), false, false, false)
                 : parse(text, line -> new EventParser(line, loggable, n - 1).read());
     }
 
     /** Makes one event of its line and its send lines. */
-    private LoggedEvent joined(HeldEvents.Event whole) {
-        LoggedEvent event = null;
+    private TraceEvent joined(HeldEvents.Event whole) {
+        TraceEvent event = null;
         List<SentMessage> sent = new ArrayList<>();
         List<SentMessage> failed = new ArrayList<>();
         Map<String, List<Value>> ids = new LinkedHashMap<>();
@@ -334,15 +320,17 @@ public final class TraceReader implements TraceSource {
     }
 
     /** In a trace that is validated alone and in order, a change leads to the same value, and costs less. */
-    private LoggedEvent whole(EventParser.Parsed parsed) {
+    private TraceEvent whole(EventParser.Parsed parsed) {
         return relative == null ? parsed.event() : relative.next(parsed.event(), parsed.isRelative(), line());
     }
 
-    private LoggedEvent checked(LoggedEvent event) {
+    private TraceEvent checked(TraceEvent event) {
         if (order != null) {
-            order.check(event.plain(), line());
+            order.check(event, line());
         }
-        return header().sampled() ? event.withState(header().sampled(event.state())) : event;
+        // Under a header with networks, a line without messages says that none was sent.
+        TraceEvent whole = event.logsMessages() || header.networks().isEmpty() ? event : event.withSent(List.of());
+        return header.sampled() ? whole.withState(header.sampled(whole.state())) : whole;
     }
 
     @Override

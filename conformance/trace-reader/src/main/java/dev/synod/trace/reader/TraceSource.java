@@ -1,7 +1,5 @@
 package dev.synod.trace.reader;
 
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceEnding;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -29,20 +27,6 @@ public interface TraceSource extends Closeable {
      * @throws java.io.UncheckedIOException if the input cannot be read
      */
     TraceEvent next();
-
-    /**
-     * Returns the header with its networks. A source that overrides this method must also override {@link #nextLogged}, or
-     * its messages seem to be missing.
-     */
-    default LoggedHeader loggedHeader() {
-        return LoggedHeader.of(header());
-    }
-
-    /** Returns the next event with the messages that it sends, which {@link #next} leaves out; otherwise like that method. */
-    default LoggedEvent nextLogged() {
-        TraceEvent event = next();
-        return event == null ? null : LoggedEvent.of(event);
-    }
 
     /** Returns the line of the last event, from 1. The format decides what counts as a line. */
     long line();

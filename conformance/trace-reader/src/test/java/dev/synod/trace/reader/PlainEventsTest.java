@@ -3,7 +3,7 @@ package dev.synod.trace.reader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.trace.Fields;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.syntax.PlainEvents;
@@ -41,8 +41,8 @@ class PlainEventsTest {
         return new PlainEvents(Set.of("x", "y"));
     }
 
-    private static LoggedEvent parsed(byte[] line) {
-        return (LoggedEvent) outcome(line, " ");
+    private static TraceEvent parsed(byte[] line) {
+        return (TraceEvent) outcome(line, " ");
     }
 
     /** The event that a reader makes of a line, or that there is an error; white space is nothing for the short way. */
@@ -52,7 +52,7 @@ class PlainEventsTest {
         trace.writeBytes(line);
         trace.writeBytes((after + "\n").getBytes(StandardCharsets.UTF_8));
         try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(trace.toByteArray()), "t")) {
-            return reader.nextLogged();
+            return reader.next();
         } catch (TraceFormatException e) {
             return "an error";
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Tracer;
 import dev.synod.trace.Value;
@@ -60,7 +60,7 @@ class SendLinesTest {
         List<String> lines = trace.replace('\'', '"').lines().toList();
         try (TraceReader reader = TraceReader.of(stream(trace), "t"); Records records = LogRecords.of(stream(trace), "t", LogSyntax.JSON)) {
             records.next();
-            for (LoggedEvent event = reader.nextLogged(); event != null; event = reader.nextLogged()) {
+            for (TraceEvent event = reader.next(); event != null; event = reader.next()) {
                 List<Long> sent = event.sent().stream().map(message -> ((Value.Int) message.message()).value()).toList();
                 Step step = new Step(event.node(), sent, event.interrupted());
                 steps.add(step);

@@ -1,7 +1,7 @@
 package dev.synod.web.report;
 
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.SentMessage;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
 import dev.synod.web.report.Messages.Arrival;
 import java.util.ArrayList;
@@ -38,14 +38,14 @@ final class LoggedMessages {
         private boolean received;
         private boolean perhapsReceived;
 
-        Copy(int row, LoggedEvent event, Letter letter) {
+        Copy(int row, TraceEvent event, Letter letter) {
             this.row = row;
             this.sender = event.node();
             this.count = event.clock() == null ? 0 : event.clock().getOrDefault(sender, 0L);
             this.letter = letter;
         }
 
-        boolean isFor(LoggedEvent event) {
+        boolean isFor(TraceEvent event) {
             boolean isEarlier = event.clock() == null || count <= event.clock().getOrDefault(sender, 0L);
             return isEarlier && (letter.to() == null || letter.to().equals(event.node()));
         }
@@ -77,7 +77,7 @@ final class LoggedMessages {
      *
      * @param inferred the row that sent what it receives according to clocks and states, or {@link Messages#NONE}
      */
-    void event(LoggedEvent event, int inferred) {
+    void event(TraceEvent event, int inferred) {
         int row = sentIn.size();
         List<Copy> sent = new ArrayList<>();
         for (SentMessage each : event.sent()) {
@@ -99,7 +99,7 @@ final class LoggedMessages {
         sentIn.add(List.copyOf(sent));
     }
 
-    private List<Copy> receivedBy(LoggedEvent event, int inferred, List<Copy> sent) {
+    private List<Copy> receivedBy(TraceEvent event, int inferred, List<Copy> sent) {
         List<Copy> hinted = inferred == Messages.NONE ? List.of()
                 : sentIn.get(inferred).stream().filter(copy -> copy.isFor(event)).toList();
         Map<String, Value> arguments = event.args() == null ? Map.of() : event.args();
@@ -130,7 +130,7 @@ final class LoggedMessages {
     }
 
     /** Returns the messages of a round, if an argument maps senders to what they have sent last. */
-    private List<Copy> inbox(Value argument, LoggedEvent event) {
+    private List<Copy> inbox(Value argument, TraceEvent event) {
         Map<String, Value> bySender = new TreeMap<>();
         if (argument instanceof Value.Fun function) {
             function.entries().forEach(entry -> bySender.put(name(entry.key()), entry.value()));
@@ -143,7 +143,7 @@ final class LoggedMessages {
         return received;
     }
 
-    private List<Copy> copiesOf(String message, LoggedEvent event) {
+    private List<Copy> copiesOf(String message, TraceEvent event) {
         List<Copy> all = copies.getOrDefault(new Letter(event.node(), message),
                 copies.getOrDefault(new Letter(null, message), List.of()));
         List<Copy> recent = new ArrayList<>(all.subList(Math.max(0, all.size() - MOST_COPIES), all.size()));

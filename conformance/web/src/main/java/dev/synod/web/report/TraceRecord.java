@@ -8,11 +8,11 @@ import dev.synod.replay.Replayer;
 import dev.synod.replay.StateChanges;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.spec.library.RuleModules;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
-import dev.synod.trace.reader.ForwardingLoggedTrace;
+import dev.synod.trace.reader.ForwardingTrace;
 import dev.synod.trace.reader.TraceSource;
 import dev.synod.web.report.Messages.Channel;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * how the specification's state changed. States are noted as changes, so that a long trace takes no more than what
  * happens in it; they are compressed part by part, and the page reads the parts that it needs.
  */
-final class TraceRecord extends ForwardingLoggedTrace {
+final class TraceRecord extends ForwardingTrace {
     /** The most events of a trace that are shown, unless chosen otherwise. */
     static final long MOST_EVENTS = 200_000;
     /** How many events a part of the page's data holds. */
@@ -60,7 +60,7 @@ final class TraceRecord extends ForwardingLoggedTrace {
     private final List<String> changeParts = new ArrayList<>();
     private final Changes changes = new Changes();
     private ObjectNode events = NODES.objectNode();
-    private LoggedEvent pending;
+    private TraceEvent pending;
     private boolean begun;
     private long leftOut;
     private long lookedAt;
@@ -138,7 +138,7 @@ final class TraceRecord extends ForwardingLoggedTrace {
         begun = true;
     }
 
-    private boolean isShown(LoggedEvent event) {
+    private boolean isShown(TraceEvent event) {
         return event != null && event.n() >= first && nodeOf.size() < most;
     }
 
@@ -154,7 +154,7 @@ final class TraceRecord extends ForwardingLoggedTrace {
         try {
             long violation = recordedViolation(source.header());
             for (long i = 0, last = 0; i < BEHIND || last < violation; i++) {
-                LoggedEvent event = source.nextLogged();
+                TraceEvent event = source.next();
                 if (event == null) {
                     break;
                 }
@@ -191,7 +191,7 @@ final class TraceRecord extends ForwardingLoggedTrace {
         events.withArray("clock").add(clock);
         events.withArray("line").add(lineOf);
         events.withArray("sent").add(sent(pending));
-        messages.event(pending.plain());
+        messages.event(pending);
         loggedMessages.event(pending, messages.sources().get(nodeOf.size() - 1));
         changes.endOfRow();
         pending = null;
@@ -206,7 +206,7 @@ final class TraceRecord extends ForwardingLoggedTrace {
         changeParts.add(changes.endOfPart());
     }
 
-    private static ArrayNode arguments(LoggedEvent event) {
+    private static ArrayNode arguments(TraceEvent event) {
         ArrayNode array = NODES.arrayNode();
         if (event.details().instance() != null) {
             array.add("instance").add(event.details().instance().key().toString());
@@ -218,14 +218,14 @@ final class TraceRecord extends ForwardingLoggedTrace {
     }
 
     /** Returns each message of an event, followed by its addressees. */
-    private static ArrayNode sent(LoggedEvent event) {
+    private static ArrayNode sent(TraceEvent event) {
         ArrayNode array = NODES.arrayNode();
         event.sent().forEach(each -> array.add(each.message().toString())
                 .add(each.to().stream().map(LoggedMessages::name).collect(Collectors.joining(", "))));
         return array;
     }
 
-    private static ArrayNode logged(LoggedEvent event) {
+    private static ArrayNode logged(TraceEvent event) {
         ArrayNode array = NODES.arrayNode();
         event.state().forEach((name, value) -> {
             if (value != Value.UNLOGGED) {
@@ -278,9 +278,9 @@ final class TraceRecord extends ForwardingLoggedTrace {
     private long lineOf;
 
     @Override
-    public LoggedEvent nextLogged() {
+    public TraceEvent next() {
         flush();
-        LoggedEvent event = source.nextLogged();
+        TraceEvent event = source.next();
         pending = event;
         lineOf = source.line();
         return event;

@@ -8,7 +8,7 @@ import dev.synod.replay.search.EventReader;
 import dev.synod.replay.search.ExplainingPath;
 import dev.synod.replay.source.SpecException;
 import dev.synod.runtime.values.NodeId;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +46,7 @@ final class CodeRun {
         RunTree.Node node = tree.take(tree.root(), initial);
         node.events = 0;
         for (int index = 0; index < Math.min(walk.events().size(), MOST_STEPS); index++) {
-            LoggedEvent event = walk.events().get(index);
+            TraceEvent event = walk.events().get(index);
             // A trace does not say when a node has come back.
             int acting = code.ensemble().nodes().stream().map(NodeId::name).toList().indexOf(event.node());
             Optional<Move> restart = acting < 0 ? Optional.empty() : code.restart(node.position(), acting);
@@ -65,7 +65,7 @@ final class CodeRun {
     }
 
     /** Returns the step of the code that has the event's node, action, arguments, state and messages. */
-    private Optional<Move> step(Position from, LoggedEvent event) {
+    private Optional<Move> step(Position from, TraceEvent event) {
         try {
             DecodedEvent decoded = reader.read(event, 0, from.state());
             State logged = reader.given(from.state(), event, decoded.node(), 0);

@@ -157,8 +157,8 @@ public record ExpressionValue(List<Value> values, boolean certain, String place,
         IntPredicate isUnique = events -> events < walk.candidates().size() && walk.candidates().get(events) == 1;
         if (parsed.level() == Level.ACTION) {
             return new ExpressionValue(List.of(Limits.call(limit, () -> parsed.value(node))),
-                    isUnique.test(at) && isUnique.test(at - 1) && walk.header().plain().hidden().isEmpty(), "over event " + at);
-        } else if (isUnique.test(at) && RecordedCode.of(walk.header().plain()).filter(code -> mayBound(parsed, code)).isPresent()) {
+                    isUnique.test(at) && isUnique.test(at - 1) && walk.header().hidden().isEmpty(), "over event " + at);
+        } else if (isUnique.test(at) && RecordedCode.of(walk.header()).filter(code -> mayBound(parsed, code)).isPresent()) {
             return bounded(parsed, node, place, limit);
         } else if (isUnique.test(at) || at >= walk.candidates().size() || parsed.level() == Level.CONSTANT) {
             return in(parsed, List.of(node.position().state()), isUnique.test(at), place, limit);

@@ -53,7 +53,7 @@ final class Failures {
         failures.addHarmOfFaults();
         failures.addForbiddenSteps();
         failures.addVerdict();
-        if (!run.last().isRoot() && (!failures.found.isEmpty() || isCounterexample(walk.header().plain()))) {
+        if (!run.last().isRoot() && (!failures.found.isEmpty() || isCounterexample(walk.header()))) {
             failures.addClaims(failures.addInvariants(invariants));
         }
         return failures.found.stream().sorted(Comparator.comparing(Failure::kind)).toList();
@@ -74,9 +74,9 @@ final class Failures {
     }
 
     private void addHarmOfFaults() {
-        Optional<Integer> event = claim(walk.header().plain(), FAULTS_VIOLATE_AT).filter(text -> text.matches("\\d{1,9}"))
+        Optional<Integer> event = claim(walk.header(), FAULTS_VIOLATE_AT).filter(text -> text.matches("\\d{1,9}"))
                 .map(Integer::valueOf).filter(number -> number <= run.last().events);
-        Optional<String> invariant = claim(walk.header().plain(), FAULTS_VIOLATE);
+        Optional<String> invariant = claim(walk.header(), FAULTS_VIOLATE);
         if (event.isPresent() && invariant.isPresent()) {
             addViolation(invariant.get(), run.after(event.get()));
             notes.accept("The violation of " + invariant.get() + " is the one that was recorded. A trace has no events for loss and "
@@ -146,7 +146,7 @@ final class Failures {
     }
 
     private void addClaims(Set<String> holding) {
-        TraceHeader header = walk.header().plain();
+        TraceHeader header = walk.header();
         Optional<String> property = claim(header, "violates");
         Optional<String> sentence = claim(header, "failure");
         Optional<Loop> loop = Loop.of(walk, run.last());

@@ -16,8 +16,8 @@ import dev.synod.replay.search.EventReader;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.spec.text.Words;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.Printable;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -68,7 +68,7 @@ final class LoggedRun {
     /** Returns the header's initial state, which the specification rejects. */
     private Position initial() {
         Map<String, Value> given = new HashMap<>();
-        walk.header().plain().initial().forEach((name, value) -> {
+        walk.header().initial().forEach((name, value) -> {
             if (!(value instanceof dev.synod.trace.Value.Except) && !(value instanceof dev.synod.trace.Value.Partial)
                     && !(value instanceof dev.synod.trace.Value.Unlogged)) {
                 given.put(name, specification.values().decode(value));
@@ -79,7 +79,7 @@ final class LoggedRun {
                 : new Position(specification.initial().get(0)).following(logged, null, specification);
     }
 
-    private Move move(Position from, LoggedEvent event) {
+    private Move move(Position from, TraceEvent event) {
         DecodedEvent decoded = reader.read(event, 0, from.state());
         State logged = reader.given(from.state(), event, decoded.node(), 0);
         Map<String, Value> arguments = new LinkedHashMap<>(decoded.args());
@@ -91,7 +91,7 @@ final class LoggedRun {
             Choices allowed = new SpecStepping(specification).moves(from.state(), event.action(), arguments, logged);
             if (allowed.moves().stream().map(move -> move.to().state()).distinct().count() == 1) {
                 return allowed.moves().get(0).at(node);
-            } else if (logged.isComplete() && allowed.open().isEmpty() && walk.header().plain().hidden().isEmpty()) {
+            } else if (logged.isComplete() && allowed.open().isEmpty() && walk.header().hidden().isEmpty()) {
                 obstacle = obstacle(from.state(), event, arguments, logged);
             }
         }
@@ -100,7 +100,7 @@ final class LoggedRun {
     }
 
     /** Returns why validation has rejected an event; null if it is another one. */
-    private @Nullable Obstacle rejection(LoggedEvent event) {
+    private @Nullable Obstacle rejection(TraceEvent event) {
         if (!(walk.result().verdict() instanceof Verdict.Diverged diverged) || diverged.divergence().event().n() != event.n()) {
             return null;
         }
@@ -112,7 +112,7 @@ final class LoggedRun {
                 attempt.passed());
     }
 
-    private @Nullable Obstacle obstacle(State from, LoggedEvent event, Map<String, Value> arguments, State to) {
+    private @Nullable Obstacle obstacle(State from, TraceEvent event, Map<String, Value> arguments, State to) {
         ModelEvaluator evaluator = new ModelEvaluator(specification.loaded());
         if (event.action() != null) {
             return evaluator.whyDisabled(from, event.action(), arguments, to).orElse(null);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 record Loop(RunTree.Node start, RunTree.Node end) {
     /** Returns the loop that a header names; empty if it names none, or the run does not come back to that state. */
     static Optional<Loop> of(TraceWalk walk, RunTree.Node end) {
-        if (!(walk.header().plain().source().get("loop") instanceof dev.synod.trace.Value.Int events)
+        if (!(walk.header().source().get("loop") instanceof dev.synod.trace.Value.Int events)
                 || end.events != walk.events().size()) {
             return Optional.empty();
         }

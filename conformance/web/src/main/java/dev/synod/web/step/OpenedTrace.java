@@ -36,9 +36,9 @@ record OpenedTrace(TraceWalk walk, TraceRun run, List<Failure> failures, Optiona
 
     /** Returns the node that shows what the trace was written for. */
     RunTree.Node start() {
-        if (Failures.isCounterexample(walk.header().plain())) {
+        if (Failures.isCounterexample(walk.header())) {
             return run.last();
-        } else if (walk.header().plain().source().containsKey("outsideModel") && !failures.isEmpty()) {
+        } else if (walk.header().source().containsKey("outsideModel") && !failures.isEmpty()) {
             return failures.get(0).node();
         } else if (walk.result().verdict() instanceof Verdict.Diverged || walk.result().verdict() instanceof Verdict.Unknown) {
             return run.lastGood(walk);
@@ -48,7 +48,7 @@ record OpenedTrace(TraceWalk walk, TraceRun run, List<Failure> failures, Optiona
 
     /** Returns the verdict in one word. It is not "ok" for a counterexample, although the specification allows its steps. */
     String word() {
-        boolean validated = walk.result().exitCode() == 1 && !Failures.isCounterexample(walk.header().plain());
+        boolean validated = walk.result().exitCode() == 1 && !Failures.isCounterexample(walk.header());
         return failures.isEmpty() || validated ? walk.result().verdict().word() : failures.get(0).kind().word;
     }
 }

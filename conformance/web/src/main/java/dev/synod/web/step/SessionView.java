@@ -192,7 +192,7 @@ record SessionView(Cursor cursor, Watches watches) {
         if (node.events >= 0) {
             json.put("candidates", node.events < walk.candidates().size() ? walk.candidates().get(node.events) : null)
                     .put("validated", node.events <= walk.result().events());
-            new Narration(walk.header().plain()).sentence(node).ifPresent(sentence -> json.put("note", sentence));
+            new Narration(walk.header()).sentence(node).ifPresent(sentence -> json.put("note", sentence));
         }
         if (walk.result().verdict() instanceof Verdict.Diverged) {
             RunTree.Node lastGood = trace.run().lastGood(walk);

@@ -93,10 +93,10 @@ final class Subjects {
     private static Subject trace(StepTarget.Trace target) {
         TraceWalk walk = target.walk();
         // The model check that has found a counterexample has honoured the whole configuration.
-        boolean checked = Failures.isCounterexample(walk.header().plain());
+        boolean checked = Failures.isCounterexample(walk.header());
         List<String> notes = new ArrayList<>(walk.result().findings().stream()
                 .filter(warning -> !checked || warning.kind() != FindingKind.NOT_HONOURED).map(Finding::toString).toList());
-        TraceHeader header = target.withMutant(walk.header().plain());
+        TraceHeader header = target.withMutant(walk.header());
         Optional<Ensemble<?, ?>> machines = target.code() != null ? RecordedCode.of(header, target.code()) : RecordedCode.of(header);
         if (machines.isEmpty() && target.options().mutant() != null) {
             throw new UnusableInputException(target.name(), "the mutant " + target.options().mutant(),

@@ -2,7 +2,7 @@ package dev.synod.web.step;
 
 import dev.synod.replay.TraceWalk;
 import dev.synod.replay.search.ExplainingPath;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,7 +24,7 @@ record TraceRun(Stepping stepping, RunTree tree, RunTree.Node last) {
         RunTree.Node node = tree.take(tree.root(), Move.initial(new Position(path.initial())));
         node.events = 0;
         for (ExplainingPath.Step step : path.steps()) {
-            LoggedEvent event = step.event() < 0 ? null : walk.events().get(step.event());
+            TraceEvent event = step.event() < 0 ? null : walk.events().get(step.event());
             Move move = step.action() == null
                     ? new Move(Move.Kind.STUTTER, "stuttering", Map.of(), "", new Position(step.to()), null, null, null)
                     : Move.step(step.action(), step.arguments(), step.to());

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
 import dev.synod.replay.result.ReplayResult;
-import dev.synod.trace.reader.ForwardingLoggedTrace;
 import dev.synod.trace.reader.ForwardingTrace;
 import dev.synod.trace.reader.Mapping;
 import dev.synod.trace.reader.TraceSource;
@@ -111,7 +110,7 @@ class TraceRecordTest {
     /** What a trace learns to tell one day is told by those that forward it, too. */
     @Test
     void everythingIsForwarded() {
-        assertThat(Stream.of(ForwardingTrace.class, ForwardingLoggedTrace.class)
+        assertThat(Stream.of(ForwardingTrace.class, ForwardingTrace.class)
                 .flatMap(type -> Arrays.stream(type.getDeclaredMethods())).map(Method::getName))
                 .containsAll(Arrays.stream(TraceSource.class.getMethods()).map(Method::getName).toList());
     }

@@ -6,9 +6,9 @@ import dev.synod.runtime.trace.ValueEncoder;
 import dev.synod.runtime.values.GrowingSet;
 import dev.synod.runtime.values.PersistentMap;
 import dev.synod.runtime.values.RecordShape;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceWriter;
 import dev.synod.trace.Value;
 import dev.synod.trace.ValueJson;
@@ -590,9 +590,9 @@ public final class Ledger implements Closeable {
      * @param after  the state now
      * @throws LedgerException if that fails: then nothing is known to be on the disk, and the node must end
      */
-    public void commit(List<LoggedEvent> events, Record before, Record after, ValueEncoder encoder) {
+    public void commit(List<TraceEvent> events, Record before, Record after, ValueEncoder encoder) {
         try {
-            for (LoggedEvent event : events) {
+            for (TraceEvent event : events) {
                 insertEvent.setLong(1, event.n());
                 insertEvent.setString(2, event.action());
                 insertEvent.setString(3, ValueJson.text(event.args()));
@@ -753,20 +753,20 @@ public final class Ledger implements Closeable {
      * @return the number of events
      * @throws LedgerException if the ledger cannot be read
      */
-    public static long export(Path folder, LoggedHeader header, String node, OutputStream out) {
+    public static long export(Path folder, TraceHeader header, String node, OutputStream out) {
         return export(folder, header, node, Long.MAX_VALUE, out, UnaryOperator.identity());
     }
 
     /** Writes the events up to number {@code last}, and translates those of an earlier format. The node may run. */
-    static long export(Path folder, LoggedHeader header, String node, long last, OutputStream out, UnaryOperator<EarlierEvent> translate) {
+    static long export(Path folder, TraceHeader header, String node, long last, OutputStream out, UnaryOperator<EarlierEvent> translate) {
         Path file = folder.resolve(FILE);
         try (Connection connection = connectToRead(file); Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("select n, action, args, state, clock, " + SentColumn.selected(connection)
                         + " from events where n <= " + last + " order by n")) {
             boolean withSends = !header.networks().isEmpty() && SentColumn.isComplete(connection);
-            LoggedHeader own = withSends ? header : header.withNetworks(List.of());
+            TraceHeader own = withSends ? header : header.withNetworks(List.of());
             // Not closed: the stream is the caller's.
-            TraceWriter writer = new TraceWriter(out, own.withPlain(own.plain().withInitial(initial(connection, node, file))));
+            TraceWriter writer = new TraceWriter(out, own.withInitial(initial(connection, node, file)));
             long earlier = LedgerMigration.lastEarlierEvent(about(connection));
             while (row.next()) {
                 String action = row.getString(2);

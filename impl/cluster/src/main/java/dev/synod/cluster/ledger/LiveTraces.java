@@ -2,9 +2,7 @@ package dev.synod.cluster.ledger;
 
 import dev.synod.files.OutputFile;
 import dev.synod.runtime.Ensemble;
-import dev.synod.runtime.trace.TraceSink;
 import dev.synod.runtime.values.NodeId;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceHeader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,8 +64,7 @@ public final class LiveTraces {
         // The traces are merged, so either all of them have messages or none.
         boolean withSends = cut.keySet().stream().allMatch(node -> Ledger.hasAllSends(folders.resolve(node)));
         boolean isOwnSpec = header.spec().equals(ensemble.algorithm().spec());
-        LoggedHeader common = withSends && isOwnSpec ? TraceSink.withNetworks(ensemble, header)
-                : LoggedHeader.of(header.withoutMessages());
+        TraceHeader common = withSends && isOwnSpec ? header : header.withoutMessages();
         Files.createDirectories(out);
         List<Path> traces = new ArrayList<>();
         for (Map.Entry<String, Long> end : cut.entrySet()) {

@@ -29,7 +29,7 @@ final class ClientTrace implements EventSink<Record> {
 
     /** Writes the header of a trace of those machines, the same for all of them. */
     void begin(Ensemble<?, ?> algorithm, Map<String, Value> source) {
-        writer = TraceWriter.to(folder.resolve(FILE), TraceSink.withNetworks(algorithm, TraceSink.header(algorithm, source)));
+        writer = TraceWriter.to(folder.resolve(FILE), TraceSink.header(algorithm, source));
         sink = TraceSink.to(algorithm, writer);
     }
 

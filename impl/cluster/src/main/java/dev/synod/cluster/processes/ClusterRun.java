@@ -12,9 +12,8 @@ import dev.synod.files.OutputFile;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.synchronizer.SynchronizedRounds;
 import dev.synod.runtime.system.Chance;
-import dev.synod.runtime.trace.TraceSink;
 import dev.synod.runtime.values.NodeId;
-import dev.synod.trace.LoggedHeader;
+import dev.synod.trace.TraceHeader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -487,7 +486,7 @@ public final class ClusterRun {
     }
 
     private ClusterResult collect() throws IOException {
-        LoggedHeader header = TraceSink.withNetworks(ensemble, plan.header(ensemble, acts));
+        TraceHeader header = plan.header(ensemble, acts);
         List<Path> logs = new ArrayList<>();
         long events = 0;
         Path traces = Files.createDirectories(plan.out().resolve("traces"));

@@ -13,8 +13,6 @@ import dev.synod.runtime.trace.ValueEncoder;
 import dev.synod.runtime.values.NodeId;
 import dev.synod.runtime.values.Sets;
 import dev.synod.runtime.values.Stable;
-import dev.synod.trace.LoggedEvent;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.SentMessage;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
@@ -97,8 +95,8 @@ class LedgerTest {
         }
     }
 
-    private static LoggedEvent event(long n) {
-        return LoggedEvent.of(new TraceEvent(n, "p1", Map.of("p1", n), "Hear", Map.of(), Map.of()));
+    private static TraceEvent event(long n) {
+        return new TraceEvent(n, "p1", Map.of("p1", n), "Hear", Map.of(), Map.of()).withSent(List.of());
     }
 
     @Test
@@ -125,7 +123,7 @@ class LedgerTest {
 
     private String exported() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Ledger.export(folder, LoggedHeader.of(TraceHeader.of("s/S")).withNetworks(List.of(TraceNetwork.of("msgs"))), "p1", out);
+        Ledger.export(folder, TraceHeader.of("s/S").withNetworks(List.of(TraceNetwork.of("msgs"))), "p1", out);
         return out.toString(StandardCharsets.UTF_8);
     }
 

@@ -176,7 +176,7 @@ public record ManualRun<S extends Record, M>(Ensemble<S, M> ensemble, List<S> st
 
     /** Writes the steps of a run as a complete trace. The stream stays open. */
     public static <S extends Record> void write(Ensemble<S, ?> ensemble, List<Move<S>> moves, Map<String, Value> source, OutputStream out) {
-        TraceWriter writer = new TraceWriter(out, TraceSink.withNetworks(ensemble, TraceSink.header(ensemble, source)));
+        TraceWriter writer = new TraceWriter(out, TraceSink.header(ensemble, source));
         TraceSink sink = TraceSink.to(ensemble, writer);
         Clocks clocks = new Clocks(ensemble);
         for (Move<S> move : moves) {

@@ -232,7 +232,7 @@ public final class Simulation<S extends Record, M> {
     public SimulationResult<S> record(OutputStream out) {
         Ensemble<S, M> ensemble = ensemble();
         // Not closed: the stream is the caller's.
-        TraceWriter writer = new TraceWriter(out, TraceSink.withNetworks(ensemble, header(ensemble, faults, notes)));
+        TraceWriter writer = new TraceWriter(out, header(ensemble, faults, notes));
         SimulationResult<S> result = record(TraceSink.to(ensemble, writer));
         writer.finish(result.traceEnding());
         return result;
@@ -275,7 +275,7 @@ public final class Simulation<S extends Record, M> {
         Map<String, String> more = new LinkedHashMap<>(notes);
         more.put("synchronizer", synchronizer.name());
         Ensemble<S, M> ensemble = ensemble();
-        TraceWriter writer = new TraceWriter(out, TraceSink.withNetworks(ensemble, header(ensemble, possible, more)));
+        TraceWriter writer = new TraceWriter(out, header(ensemble, possible, more));
         SynchronizedRounds<S, M, T, N> rounds =
                 new SynchronizedRounds<>(ensemble, synchronizer, TraceSink.to(ensemble, writer));
         Simulation<T, N> beneath = Simulation.of(rounds).nodes(nodes).faults(possible).seed(seed).steps(steps)

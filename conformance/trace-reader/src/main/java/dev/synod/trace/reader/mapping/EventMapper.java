@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.EventDetails;
 import dev.synod.trace.Fields;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.SentMessage;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
@@ -64,7 +64,7 @@ public final class EventMapper {
      * @param n    the number of the first
      * @param rule the rule for the line, or null
      */
-    public List<LoggedEvent> events(long n, JsonNode json, long line, Rule rule) {
+    public List<TraceEvent> events(long n, JsonNode json, long line, Rule rule) {
         try {
             mapping.keys().syntax.requireWholeWords(json);
         } catch (Mismatch e) {
@@ -95,9 +95,9 @@ public final class EventMapper {
         if (isStateLine(taken, state)) {
             EventDetails details = StateLine.marking(steps.details(taken.get(0), true, true, json, line));
             TraceEvent event = new TraceEvent(n, node, clock(json, line), null, null, state, details);
-            return List.of(LoggedEvent.of(event).withSent(steps.sent(taken.get(0), json, line)));
+            return List.of(sending(event, steps.sent(taken.get(0), json, line)));
         }
-        List<LoggedEvent> events = new ArrayList<>(taken.size());
+        List<TraceEvent> events = new ArrayList<>(taken.size());
         // What such a line omits is unchanged from before its first step to after its last.
         boolean grouped = taken.size() > 1 && !mapping.absentIsUnlogged() && mapping.variables().stream().anyMatch(variable ->
                 !state.containsKey(variable.name()) || variable.loggedAs() == LoggedAs.NODE && !mapping.keys().options.othersOpen());
@@ -111,9 +111,14 @@ public final class EventMapper {
             TraceEvent event = new TraceEvent(n + events.size(), node, first ? clock(json, line) : null, step.action(), args,
                     following == 0 ? state : Fields.of(state, value -> Value.UNLOGGED),
                     grouped ? new StepGroup(line, following).marking(details, othersOpen) : details);
-            events.add(LoggedEvent.of(event).withSent(steps.sent(step, json, line)));
+            events.add(sending(event, steps.sent(step, json, line)));
         }
         return events;
+    }
+
+    /** Only a mapping with a network says that a step without messages has sent none. */
+    private TraceEvent sending(TraceEvent event, List<SentMessage> sent) {
+        return sent.isEmpty() && mapping.keys().networks.isEmpty() ? event : event.withSent(sent);
     }
 
     /** Returns whether one event says the same as an optional step of any action, and the stuttering step that carries its state. */
@@ -132,9 +137,9 @@ public final class EventMapper {
     }
 
     /** Returns the last action of the steps of a line, which selects the places of its node and variables; null if there is none. */
-    static String lastAction(List<LoggedEvent> steps) {
+    static String lastAction(List<TraceEvent> steps) {
         String last = null;
-        for (LoggedEvent step : steps) {
+        for (TraceEvent step : steps) {
             last = step.action() != null ? step.action() : last;
         }
         return last;

@@ -3,7 +3,7 @@ package dev.synod.trace.reader.mapping;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.EventDetails;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,7 +33,7 @@ final class FieldWatch {
     }
 
     /** Notes a line with its events; the rule is null if none matches. */
-    void met(@Nullable Rule rule, List<LoggedEvent> events, JsonNode line) {
+    void met(@Nullable Rule rule, List<TraceEvent> events, JsonNode line) {
         // The name of an action may be a whole message.
         String kind = mapping.kindOf(line, rule);
         kind = unchecked.size() < MOST_FIELDS || unchecked.containsKey(kind) ? kind : "other kinds";
@@ -42,7 +42,7 @@ final class FieldWatch {
                 field -> fields.add(fields.size() < MOST_FIELDS || fields.contains(field) ? field : MORE));
     }
 
-    private ReadPlaces read(@Nullable Rule rule, List<LoggedEvent> events, JsonNode line) {
+    private ReadPlaces read(@Nullable Rule rule, List<TraceEvent> events, JsonNode line) {
         String action = events.get(0).action();
         if (rule == null && action != null && keys.expressions.checks().isEmpty() && keys.networks.isEmpty()) {
             return mapping.tree(action, () -> used(null, events, line));
@@ -56,7 +56,7 @@ final class FieldWatch {
         other.unchecked.forEach((kind, fields) -> unchecked.computeIfAbsent(kind, none -> new LinkedHashSet<>()).addAll(fields));
     }
 
-    private List<JsonPointer> used(@Nullable Rule rule, List<LoggedEvent> events, JsonNode line) {
+    private List<JsonPointer> used(@Nullable Rule rule, List<TraceEvent> events, JsonNode line) {
         List<JsonPointer> used = new ArrayList<>();
         String action = EventMapper.lastAction(events);
         Place node = keys.node == null ? null : keys.node.of(action);
@@ -91,7 +91,7 @@ final class FieldWatch {
     }
 
     /** Adds the fields of the checks that applied to a line. */
-    private void useChecks(Rule.Expressions expressions, @Nullable Place node, List<LoggedEvent> events, JsonNode line,
+    private void useChecks(Rule.Expressions expressions, @Nullable Place node, List<TraceEvent> events, JsonNode line,
             List<JsonPointer> used) {
         for (Rule.Check check : expressions.checks()) {
             if (isApplied(check, events) && check.when().holds(line)) {
@@ -113,8 +113,8 @@ final class FieldWatch {
         });
     }
 
-    private static boolean isApplied(Rule.Check check, List<LoggedEvent> events) {
-        for (LoggedEvent event : events) {
+    private static boolean isApplied(Rule.Check check, List<TraceEvent> events) {
+        for (TraceEvent event : events) {
             for (EventDetails.Check applied : event.details().checks()) {
                 if (applied.expression().equals(check.expression())) {
                     return true;

@@ -2,7 +2,7 @@ package dev.synod.trace.reader.mapping;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.synod.trace.LoggedEvent;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.syntax.Pointers;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ public final class MappingUse {
     }
 
     /** Notes a line with its steps; the rule is null if none matches. */
-    public void met(@Nullable Rule rule, List<LoggedEvent> steps, JsonNode line) {
+    public void met(@Nullable Rule rule, List<TraceEvent> steps, JsonNode line) {
         pointers.met(rule, EventMapper.lastAction(steps), line);
         conditions.met(rule, line);
         fields.met(rule, steps, line);
@@ -63,7 +63,7 @@ public final class MappingUse {
         constrains = constrains || steps.stream().anyMatch(MappingUse::constrains);
     }
 
-    private static boolean constrains(LoggedEvent event) {
+    private static boolean constrains(TraceEvent event) {
         return !event.details().optional() && (event.action() != null || event.args() != null || !event.sent().isEmpty()
                 || event.details().checks().stream().anyMatch(check -> NAME.matcher(check.expression()).find())
                 || event.state().values().stream().anyMatch(value -> !Value.UNLOGGED.equals(value)));

@@ -1,7 +1,6 @@
 package dev.synod.trace.reader.mapping;
 
 import dev.synod.trace.EventDetails;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.SentMessage;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
@@ -23,14 +22,14 @@ public record ValueRewriter(UnaryOperator<Value> replacement) {
         return header.withConstants(in(header.constants())).withInitial(in(header.initial()));
     }
 
-    public LoggedEvent in(LoggedEvent event) {
+    public TraceEvent in(TraceEvent event) {
         EventDetails old = event.details();
         List<EventDetails.Check> checks = old.checks().stream()
                 .map(check -> new EventDetails.Check(check.expression(), in(check.value()), check.before())).toList();
         TraceEvent step = new TraceEvent(event.n(), event.node(), event.clock(), event.action(),
                 event.args() == null ? null : in(event.args()), in(event.state()),
-                old.with(checks, in(old.bindings()), old.othersOpen()));
-        return event.withPlain(step).withSent(event.sent().stream().map(this::in).toList());
+                old.with(checks, in(old.bindings()), old.othersOpen()), event.sends());
+        return event.sent().isEmpty() ? step : step.withSent(event.sent().stream().map(this::in).toList());
     }
 
     private SentMessage in(SentMessage sent) {

@@ -1,8 +1,8 @@
 package dev.synod.trace.reader.syntax;
 
 import dev.synod.trace.EventDetails;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.SentMessage;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,7 +23,7 @@ final class DetailKeys {
      *
      * @param loggable the variables that the header lists
      */
-    static LoggedEvent applied(LoggedEvent event, Map<String, Value> keys, Set<String> loggable) throws Mismatch {
+    static TraceEvent applied(TraceEvent event, Map<String, Value> keys, Set<String> loggable) throws Mismatch {
         boolean stutter = flag(keys, "stutter", Value.of(true));
         if (stutter && (event.action() != null || event.args() != null)) {
             throw new Mismatch("a stuttering step with an action or arguments", "either \"stutter\" or \"action\"");
@@ -45,7 +45,7 @@ final class DetailKeys {
         EventDetails details = new EventDetails(checks, bindings.fields(), flag(keys, "others", Value.of("any")),
                 stutter, time(keys.get("time")), flag(keys, "optional", Value.of(true)), flag(keys, "ifEnabled", Value.of(true)),
                 instance(keys));
-        LoggedEvent detailed = event.withState(state).withDetails(details);
+        TraceEvent detailed = event.withState(state).withDetails(details);
         if (flag(keys, "interrupted", Value.of(true))) {
             detailed = detailed.asInterrupted();
         }

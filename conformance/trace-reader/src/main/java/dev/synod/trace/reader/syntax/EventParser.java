@@ -2,7 +2,6 @@ package dev.synod.trace.reader.syntax;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.TraceEnding;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
@@ -34,7 +33,7 @@ public final class EventParser {
      * @param open       whether send lines may follow for the event
      * @param isRelative whether the changes in its state are those of the values that the file gave last
      */
-    public record Parsed(@Nullable LoggedEvent event, @Nullable TraceEnding ending, Map<String, List<Value>> ids, boolean isSendLine,
+    public record Parsed(@Nullable TraceEvent event, @Nullable TraceEnding ending, Map<String, List<Value>> ids, boolean isSendLine,
             boolean open, boolean isRelative) {}
 
     private final JsonLine line;
@@ -148,12 +147,12 @@ public final class EventParser {
             throw line.error(0, "a send line that is also an event", "only sent, failed, interrupted, ids and open beside of",
                     "Correct the line, or record the trace again");
         }
-        LoggedEvent event = LoggedEvent.of(of < 0 ? new TraceEvent(n, node, clock, action, args, state == null ? Map.of() : state)
-                : new TraceEvent(of, TraceEvent.NOBODY, null, null, null, Map.of()));
+        TraceEvent event = of < 0 ? new TraceEvent(n, node, clock, action, args, state == null ? Map.of() : state)
+                : new TraceEvent(of, TraceEvent.NOBODY, null, null, null, Map.of());
         return withDetails(event, details, of >= 0);
     }
 
-    private Parsed withDetails(LoggedEvent event, Map<String, Value> details, boolean isSendLine) {
+    private Parsed withDetails(TraceEvent event, Map<String, Value> details, boolean isSendLine) {
         try {
             return new Parsed(details.isEmpty() ? event : DetailKeys.applied(event, details, loggable), null, DetailKeys.ids(details),
                     isSendLine, DetailKeys.flag(details, "open", Value.of(true)), DetailKeys.flag(details, "relative", Value.of(true)));

@@ -3,7 +3,6 @@ package dev.synod.trace.reader.syntax;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.synod.trace.HeaderOptions;
-import dev.synod.trace.LoggedHeader;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceNetwork;
 import dev.synod.trace.Value;
@@ -38,7 +37,7 @@ public final class HeaderParser {
         values = new ValueParser(line);
     }
 
-    public LoggedHeader read() throws IOException {
+    public TraceHeader read() throws IOException {
         line.expectObject("a header", "A trace begins with a line {\"format\":\"" + TraceHeader.FORMAT + "\",\"spec\":...}");
         String format = null;
         String spec = null;
@@ -114,10 +113,9 @@ public final class HeaderParser {
             throw line.missing("observed", "the header", "\"observed\":[...], the variables that the events log");
         }
         checkDisjoint(observed, shared);
-        TraceHeader header = new TraceHeader(
+        return new TraceHeader(
                 spec, constants == null ? Map.of() : constants, nullConstant, self, observed,
-                shared, hidden, optional, initial, source, sampled, new HeaderOptions(midRun, othersOpen, skew, instances), false);
-        return LoggedHeader.of(header).withNetworks(networks);
+                shared, hidden, optional, initial, source, sampled, new HeaderOptions(midRun, othersOpen, skew, instances), networks);
     }
 
     private List<TraceNetwork> networks() throws IOException {

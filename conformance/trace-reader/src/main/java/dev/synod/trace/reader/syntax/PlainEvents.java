@@ -1,6 +1,5 @@
 package dev.synod.trace.reader.syntax;
 
-import dev.synod.trace.LoggedEvent;
 import dev.synod.trace.PlainValues;
 import dev.synod.trace.SentMessage;
 import dev.synod.trace.TraceEvent;
@@ -42,7 +41,7 @@ public final class PlainEvents extends PlainValues {
      *
      * @param n the number that the event must bear
      */
-    public LoggedEvent read(byte[] buffer, int start, int length, long n) {
+    public TraceEvent read(byte[] buffer, int start, int length, long n) {
         begin(buffer, start, length);
         try {
             return event(n);
@@ -51,7 +50,7 @@ public final class PlainEvents extends PlainValues {
         }
     }
 
-    private LoggedEvent event(long n) {
+    private TraceEvent event(long n) {
         expect(START);
         if (number() != n) {
             throw NotPlain.INSTANCE;
@@ -77,7 +76,7 @@ public final class PlainEvents extends PlainValues {
         if (skip(STATE)) {
             state = fields(variables);
         }
-        LoggedEvent event = LoggedEvent.of(new TraceEvent(n, node, clock, action, args, state));
+        TraceEvent event = new TraceEvent(n, node, clock, action, args, state);
         if (skip(SENT)) {
             event = event.withSent(restOfSent());
         }

@@ -89,7 +89,7 @@ public final class ElectedRecorder extends SynodProvider {
     public byte[] record(UnaryOperator<Simulation<Priest, Message>> settings) {
         Simulation<Priest, Message> simulation = settings.apply(Simulation.of(this));
         TraceSink encoder = new TraceSink(simulation.ensemble(), event -> { });
-        simulation.run(step -> add(step, encoder.encode(step).plain()));
+        simulation.run(step -> add(step, encoder.encode(step)));
 
         TraceHeader synod = simulation.header();
         ByteArrayOutputStream trace = new ByteArrayOutputStream();
