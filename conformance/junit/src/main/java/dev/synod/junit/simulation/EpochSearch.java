@@ -137,7 +137,7 @@ final class EpochSearch {
             boolean isDue = now + 1 >= present.time() + present.duration();
             hasExecuted |= executes;
             switch (stage) {
-                case ELECTION -> elect(now, broadcaster, isDue, present.lasting() == LastingEvent.EPOCH);
+                case ELECTION -> elect(now, broadcaster, isDue, present.kind() == Kind.EPOCH);
                 case TAKEOVER -> changeFollowers(now);
                 case REPLACEMENT -> replace(now, isDue);
                 default -> replicate(now, isDue);
@@ -364,7 +364,7 @@ final class EpochSearch {
     /** If timers are on time, they go on firing until the faults end. All nodes spend that time together. */
     private void finish(long now) {
         if (!limits.lateTimers() && now + 2 < limits.end()) {
-            faults.plan(Event.of(LastingEvent.QUORUM, nodes, now + 2, limits.end() - now - 2));
+            faults.plan(Event.of(Kind.QUORUM, nodes, now + 2, limits.end() - now - 2));
         }
         stage = Stage.OVER;
     }
@@ -398,7 +398,7 @@ final class EpochSearch {
         }
         boolean hasOneClock = limits.lateTimers() && failedTerms < FAILURES_WITH_ONE_CLOCK && stage != Stage.REPLACEMENT;
         long duration = Math.min(longest, limits.end() - time);
-        epoch = Event.of(hasOneClock ? LastingEvent.EPOCH : LastingEvent.QUORUM, rivals.members(), time, duration);
+        epoch = Event.of(hasOneClock ? Kind.EPOCH : Kind.QUORUM, rivals.members(), time, duration);
         stageBegan = time;
         old.beginEpoch();
         tally.count(Fault.EPOCH);

@@ -1,6 +1,7 @@
 package dev.synod.junit.simulation;
 
 import dev.synod.junit.simulation.Schedule.Event;
+import dev.synod.junit.simulation.Schedule.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -41,7 +42,7 @@ final class Epochs {
     /** Begins an epoch, which ends the previous one. */
     void begin(Event epoch) {
         members = epoch.names();
-        allTasksRun = epoch.lasting() == LastingEvent.QUORUM;
+        allTasksRun = epoch.kind() == Kind.QUORUM;
         until = epoch.time() + epoch.duration();
         resume(epoch.time());
     }

@@ -13,7 +13,16 @@ final class LinkFaults {
     /** Later than any run ends, with room to add a delay. */
     private static final long FOR_EVER = Long.MAX_VALUE / 2;
 
-    private record OneWay(LastingEvent kind, List<String> nodes, long from, long until) {
+    private record OneWay(Kind kind, List<String> nodes, long from, long until) {
+        boolean affects(String sender, String receiver) {
+            if (sender.equals(receiver)) {
+                return false;
+            }
+            if (kind == Kind.DEAF || kind == Kind.MUTE) {
+                return nodes.contains(kind == Kind.DEAF ? receiver : sender);
+            }
+            return nodes.get(0).equals(sender) && nodes.get(1).equals(receiver);
+        }
     }
 
     private final List<Event> partitions = new ArrayList<>();
@@ -28,15 +37,10 @@ final class LinkFaults {
         lastsFrom = mayWaitAgain ? Math.max(endOfWait, schedule.end()) : Long.MAX_VALUE;
         healthyFrom = schedule.healthy().map(Event::time).orElse(Long.MAX_VALUE);
         for (Event event : schedule.events()) {
-            LastingEvent kind = event.lasting();
-            if (kind != null && !event.isEpoch()) {
-                oneWay.add(new OneWay(kind, event.names(), event.time(), endOf(event)));
+            if (event.kind().isOneWay()) {
+                oneWay.add(new OneWay(event.kind(), event.names(), event.time(), endOf(event)));
             }
         }
-    }
-
-    static boolean isPartition(Event event) {
-        return event.kind() == Kind.PARTITION && event.lasting() == null;
     }
 
     /** Returns when a fault ends. The healthy phase ends all that began before it. */
@@ -70,8 +74,8 @@ final class LinkFaults {
     OptionalLong departure(String from, String to, long now) {
         long time = now;
         for (OneWay fault : oneWay) {
-            if (fault.from() <= now && now < fault.until() && fault.kind().affects(fault.nodes(), from, to)) {
-                if (fault.kind() != LastingEvent.HOLD) {
+            if (fault.from() <= now && now < fault.until() && fault.affects(from, to)) {
+                if (fault.kind() != Kind.HOLD) {
                     return OptionalLong.empty();
                 }
                 time = Math.max(time, fault.until());

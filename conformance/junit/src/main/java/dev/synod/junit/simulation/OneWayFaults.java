@@ -1,6 +1,7 @@
 package dev.synod.junit.simulation;
 
 import dev.synod.junit.simulation.Schedule.Event;
+import dev.synod.junit.simulation.Schedule.Kind;
 import dev.synod.runtime.system.Chance;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ record OneWayFaults(long mean, int longest) {
             return events;
         }
         for (long time = start + chance.waiting((double) mean); time < end; time += chance.waiting((double) mean)) {
-            LastingEvent fault = chance.oneIn(2) ? LastingEvent.CUT : LastingEvent.HOLD;
+            Kind fault = chance.oneIn(2) ? Kind.CUT : Kind.HOLD;
             List<String> shuffled = chance.shuffled(nodes);
             String node = shuffled.get(0);
             boolean inward = chance.oneIn(2);

@@ -84,9 +84,8 @@ final class Outsiders {
     }
 
     private static String condition(Event event) {
-        LastingEvent lasting = event.lasting();
-        if (lasting == LastingEvent.DEAF || lasting == LastingEvent.MUTE) {
-            return lasting.word();
+        if (event.kind() == Kind.DEAF || event.kind() == Kind.MUTE) {
+            return event.kind().word();
         }
         return event.kind() == Kind.CRASH ? "down" : "";
     }

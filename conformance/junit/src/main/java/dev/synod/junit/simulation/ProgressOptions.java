@@ -195,7 +195,7 @@ public final class ProgressOptions {
         long wait = patience > 0 ? patience : DURATIONS * duration;
         List<Event> events = new ArrayList<>();
         List<String> healthy = nodes.stream().filter(node -> !others.contains(node)).toList();
-        events.add(Event.of(LastingEvent.HEALTHY, healthy, time, wait));
+        events.add(Event.of(Kind.HEALTHY, healthy, time, wait));
         for (int i = 0; i < others.size(); i++) {
             List<String> node = List.of(others.get(i));
             if (i >= stops && hasErraticOutsiders() && chance.oneIn(3)) {
@@ -205,7 +205,7 @@ public final class ProgressOptions {
             if (i < stops || chance.oneIn(3)) {
                 events.add(new Event(Kind.CRASH, node, time, wait));
             } else {
-                events.add(Event.of(chance.oneIn(2) ? LastingEvent.DEAF : LastingEvent.MUTE, node, time, wait));
+                events.add(Event.of(chance.oneIn(2) ? Kind.DEAF : Kind.MUTE, node, time, wait));
             }
         }
         return outsiders.contains(OutsiderOption.SILENT) ? silenced(events, time) : events;
@@ -214,8 +214,8 @@ public final class ProgressOptions {
     /** Returns events in which each node that becomes deaf from a time on is mute for as long. */
     static List<Event> silenced(List<Event> events, long from) {
         Stream<Event> mutes = events.stream()
-                .filter(event -> event.lasting() == LastingEvent.DEAF && event.time() >= from)
-                .map(deaf -> Event.of(LastingEvent.MUTE, deaf.names(), deaf.time(), deaf.duration()));
+                .filter(event -> event.kind() == Kind.DEAF && event.time() >= from)
+                .map(deaf -> Event.of(Kind.MUTE, deaf.names(), deaf.time(), deaf.duration()));
         return Stream.concat(events.stream(), mutes).toList();
     }
 }

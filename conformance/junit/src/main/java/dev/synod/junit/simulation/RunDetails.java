@@ -129,12 +129,14 @@ final class RunDetails implements EventWatcher {
         ArrayNode faults = run.putArray("faults");
         LinkFaults links = new LinkFaults(schedule, false);
         for (Event event : schedule.events()) {
-            LastingEvent lasting = event.lasting();
-            boolean isFault = event.kind() == Kind.CRASH || event.kind() == Kind.PARTITION;
-            if (isFault && lasting != LastingEvent.HEALTHY && event.time() <= until) {
+            boolean isShown = switch (event.kind()) {
+                case CRASH, PARTITION, CUT, HOLD, DEAF, MUTE, EPOCH, QUORUM -> true;
+                case REQUEST, LOSE, DUPLICATE, DELAY, HEALTHY -> false;
+            };
+            if (isShown && event.time() <= until) {
                 boolean isForEver = event.kind() == Kind.CRASH && !restarts;
                 ObjectNode fault = faults.addObject();
-                fault.put("kind", lasting == null ? event.kind().name().toLowerCase(Locale.ROOT) : lasting.word());
+                fault.put("kind", event.kind().word());
                 event.names().forEach(fault.putArray("nodes")::add);
                 fault.put("from", event.time()).put("until", isForEver ? until : Math.min(until, links.endOf(event)));
             }

@@ -3,6 +3,7 @@ package dev.synod.junit.simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -10,7 +11,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that determines a run. {@link #parse} reads what {@link #toString} writes, such as
@@ -40,11 +40,45 @@ public record Schedule(long seed, long end, List<Event> events) {
         /** What the first node sends to the second at this time arrives a second time, after the duration. */
         DUPLICATE,
         /** What the first node sends to the second at this time takes the duration to arrive. */
-        DELAY;
+        DELAY,
+        /** What the first node sends to the second is lost for the duration. */
+        CUT,
+        /** What the first node sends to the second leaves only when the duration is over. */
+        HOLD,
+        /** What others send to the node is lost for the duration. */
+        DEAF,
+        /** What the node sends to others is lost for the duration. */
+        MUTE,
+        /** For the duration only these nodes communicate, and only the timers of the first one fire. */
+        EPOCH,
+        /** For the duration only these nodes communicate, and all timers fire. */
+        QUORUM,
+        /** All earlier faults end, and the nodes must make progress within the duration. */
+        HEALTHY;
+
+        /** Returns its name in schedules. */
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
 
         /** Returns whether it happens to messages, so that its events name a sender and a receiver. */
         boolean isOfLink() {
             return this == LOSE || this == DUPLICATE || this == DELAY;
+        }
+
+        /** Returns whether it keeps messages from crossing some links in one direction. */
+        boolean isOneWay() {
+            return this == CUT || this == HOLD || this == DEAF || this == MUTE;
+        }
+
+        /** Returns whether its events need distinct nodes and a duration. */
+        private boolean isLasting() {
+            return isOneWay() || this == EPOCH || this == QUORUM || this == HEALTHY;
+        }
+
+        /** Returns whether the number of a send may follow the nodes. */
+        private boolean countsSends() {
+            return this == CRASH || isOfLink();
         }
     }
 
@@ -53,18 +87,24 @@ public record Schedule(long seed, long end, List<Event> events) {
      *
      * @param nodes the nodes that it concerns. A number may follow them, which counts sends in that millisecond from 1:
      *              {@code lose(a,b,2)} concerns only the second message from a to b, and {@code crash(a,2)} falls
-     *              directly after the second message from a to anyone. The events {@code cut}, {@code hold}, {@code deaf},
-     *              {@code mute}, {@code epoch}, {@code quorum} and {@code healthy}, which {@link Schedule#parse} creates, have the kind
-     *              {@link Kind#PARTITION}, and their name follows the nodes in parentheses
+     *              directly after the second message from a to anyone.
      */
     public record Event(Kind kind, List<String> nodes, long time, long duration) {
         /** Checks the number of nodes. */
         public Event {
             nodes = List.copyOf(nodes);
-            int expected = kind.isOfLink() ? 2 : 1;
-            boolean numbered = kind != Kind.REQUEST && nodes.size() == expected + 1
-                    && isNumberOfSend(nodes.get(expected));
-            if (kind != Kind.PARTITION && nodes.size() != expected && !numbered) {
+            boolean fits = switch (kind) {
+                case CRASH -> nodes.size() == 1 || nodes.size() == 2 && isNumberOfSend(nodes.get(1));
+                case LOSE, DUPLICATE, DELAY -> nodes.size() == 2 || nodes.size() == 3 && isNumberOfSend(nodes.get(2));
+                case REQUEST, DEAF, MUTE -> nodes.size() == 1;
+                case CUT, HOLD -> nodes.size() == 2;
+                case EPOCH, QUORUM, HEALTHY -> !nodes.isEmpty();
+                case PARTITION -> true;
+            };
+            if (kind.isLasting() && (!fits || new HashSet<>(nodes).size() < nodes.size())) {
+                throw malformed(kind, text(kind, nodes, time, duration));
+            }
+            if (!fits) {
                 throw new IllegalArgumentException(kind + " has the wrong number of nodes: " + nodes);
             }
         }
@@ -78,37 +118,33 @@ public record Schedule(long seed, long end, List<Event> events) {
             return isNumber;
         }
 
-        static Event of(LastingEvent lasting, List<String> nodes, long time, long duration) {
-            Event event = new Event(Kind.PARTITION, lasting.marked(nodes), time, duration);
-            if (!lasting.takes(nodes) || duration < 1) {
-                throw new IllegalArgumentException("Expected distinct nodes and a duration, as in " + lasting.word()
-                        + (lasting.takes(List.of("a", "b")) ? "(a,b)" : "(a)") + "@300+500; found \"" + event + "\".");
+        /** Creates an event, and checks that it has a duration if its kind needs one. */
+        static Event of(Kind kind, List<String> nodes, long time, long duration) {
+            Event event = new Event(kind, nodes, time, duration);
+            if (kind.isLasting() && duration < 1) {
+                throw malformed(kind, event.toString());
             }
             return event;
         }
 
-        /** Returns what it is, if its kind does not say so; otherwise null. */
-        @Nullable LastingEvent lasting() {
-            return kind == Kind.PARTITION ? LastingEvent.markedIn(nodes) : null;
+        private static IllegalArgumentException malformed(Kind kind, String found) {
+            return new IllegalArgumentException("Expected distinct nodes and a duration, as in " + kind.word()
+                    + (kind == Kind.DEAF || kind == Kind.MUTE ? "(a)" : "(a,b)") + "@300+500; found \"" + found + "\".");
         }
 
         /** Returns whether it is an {@code epoch} or a {@code quorum}. */
         boolean isEpoch() {
-            LastingEvent lasting = lasting();
-            return lasting == LastingEvent.EPOCH || lasting == LastingEvent.QUORUM;
+            return kind == Kind.EPOCH || kind == Kind.QUORUM;
         }
 
-        /** Returns the nodes without the number of a send, or a mark. */
+        /** Returns the nodes without the number of a send. */
         List<String> names() {
-            if (lasting() != null) {
-                return nodes.subList(0, nodes.size() - 1);
-            }
-            return kind == Kind.PARTITION ? nodes : nodes.subList(0, kind.isOfLink() ? 2 : 1);
+            return kind.countsSends() ? nodes.subList(0, kind.isOfLink() ? 2 : 1) : nodes;
         }
 
         /** Returns the number of the send that it concerns; zero if it has none. */
         int send() {
-            return kind == Kind.PARTITION || names().size() == nodes.size() ? 0 : Integer.parseInt(nodes.get(nodes.size() - 1));
+            return names().size() == nodes.size() ? 0 : Integer.parseInt(nodes.getLast());
         }
 
         /** Returns this for one send only, or with zero for none in particular. */
@@ -122,10 +158,11 @@ public record Schedule(long seed, long end, List<Event> events) {
 
         @Override
         public String toString() {
-            LastingEvent lasting = lasting();
-            String word = lasting == null ? kind.name().toLowerCase(Locale.ROOT) : lasting.word();
-            return word + "(" + String.join(",", lasting == null ? nodes : names()) + ")@" + time
-                    + (duration == 0 ? "" : "+" + duration);
+            return text(kind, nodes, time, duration);
+        }
+
+        private static String text(Kind kind, List<String> nodes, long time, long duration) {
+            return kind.word() + "(" + String.join(",", nodes) + ")@" + time + (duration == 0 ? "" : "+" + duration);
         }
     }
 
@@ -155,12 +192,10 @@ public record Schedule(long seed, long end, List<Event> events) {
             List<String> nodes = List.of(event.group(2).split(","));
             long time = Long.parseLong(event.group(3));
             long duration = event.group(4) == null ? 0 : Long.parseLong(event.group(4));
-            LastingEvent lasting = LastingEvent.named(event.group(1));
-            events.add(lasting != null ? Event.of(lasting, nodes, time, duration)
-                    : new Event(Kind.valueOf(event.group(1).toUpperCase(Locale.ROOT)), nodes, time, duration));
+            events.add(Event.of(Kind.valueOf(event.group(1).toUpperCase(Locale.ROOT)), nodes, time, duration));
         }
         long end = Long.parseLong(head.group(2));
-        List<Event> healthy = events.stream().filter(event -> event.lasting() == LastingEvent.HEALTHY).toList();
+        List<Event> healthy = events.stream().filter(event -> event.kind() == Kind.HEALTHY).toList();
         if (healthy.size() > 1 || healthy.stream().anyMatch(event -> event.time() > end)) {
             throw new IllegalArgumentException("Expected at most one event healthy, no later than end=" + end + "; found " + healthy + ".");
         }
@@ -169,7 +204,7 @@ public record Schedule(long seed, long end, List<Event> events) {
 
     /** Returns the event from which progress is demanded. */
     Optional<Event> healthy() {
-        return events.stream().filter(event -> event.lasting() == LastingEvent.HEALTHY).findFirst();
+        return events.stream().filter(event -> event.kind() == Kind.HEALTHY).findFirst();
     }
 
     boolean hasEpochs() {
@@ -178,7 +213,7 @@ public record Schedule(long seed, long end, List<Event> events) {
 
     /** Returns whether timers wait for an epoch that lets them fire. */
     boolean hasLateTimers() {
-        return events.stream().anyMatch(event -> event.lasting() == LastingEvent.EPOCH);
+        return events.stream().anyMatch(event -> event.kind() == Kind.EPOCH);
     }
 
     /** Returns the prefix before that event. */

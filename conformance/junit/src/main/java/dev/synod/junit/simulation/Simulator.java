@@ -271,7 +271,7 @@ final class Simulator<M> implements Environment<M> {
         }
         if (event.kind() == Kind.CRASH) {
             tally.count(Fault.FLAPPING);
-        } else if (event.lasting() == LastingEvent.CUT || event.lasting() == LastingEvent.HOLD) {
+        } else if (event.kind() == Kind.CUT || event.kind() == Kind.HOLD) {
             tally.count(Fault.ONE_WAY);
         }
     }
@@ -400,7 +400,7 @@ final class Simulator<M> implements Environment<M> {
 
     private void perform(Event event) {
         NodeHost<M> node = host(event.nodes().get(0));
-        if (event.lasting() == LastingEvent.HEALTHY) {
+        if (event.kind() == Kind.HEALTHY) {
             HealthyPhase healthy = Objects.requireNonNull(phase);
             healthy.begin(now, requests, realClock.lost()).forEach(next -> planHealthy(healthy, next));
             if (inEpochs != null) {
@@ -408,7 +408,7 @@ final class Simulator<M> implements Environment<M> {
             }
         } else if (inEpochs != null && event.isEpoch()) {
             inEpochs.epochs().begin(event);
-        } else if (LinkFaults.isPartition(event)) {
+        } else if (event.kind() == Kind.PARTITION) {
             links.split(event);
             at(links.endOf(event), () -> links.heal(event));
         } else if (event.kind() == Kind.CRASH) {
