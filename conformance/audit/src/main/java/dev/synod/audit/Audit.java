@@ -76,20 +76,6 @@ public class Audit {
     /** Resources that several examinations share one after the other; null if each has its own. */
     private @Nullable Shared shared;
 
-    /** The outcome of an examination. */
-    public enum Standing {
-        /** The check passed. */
-        GOOD,
-        /** The check failed. */
-        WRONG,
-        /** A limit was reached. */
-        UNDECIDED,
-        /** It was not run, on purpose. */
-        NOT_RUN,
-        /** There is nothing of the kind to examine. */
-        NONE
-    }
-
     /** Which checks run. The number of schedules changes only how much they sample. */
     public enum Extent {
         /** Models, simulated schedules, mutants and recorded traces. */
@@ -111,29 +97,6 @@ public class Audit {
         this.traces = traces;
         this.settings = settings;
         this.failures = failures;
-    }
-
-    /**
-     * One line of the result.
-     *
-     * @param what    what was examined
-     * @param verdict what came of it, in a word or two
-     * @param standing what that means for the whole
-     * @param states  distinct states found by TLC or the explorer, or null
-     * @param events  events explained, or null
-     * @param rate    events a second, or null
-     * @param actions the specification's actions taken, {@code 14 of 14}, or null
-     */
-    public record Row(String what, String verdict, Standing standing, @Nullable Long states, @Nullable Long events,
-            @Nullable Double rate, @Nullable String actions) {
-
-        private static Row of(AuditRow f) {
-            return new Row(f.what(), f.verdict(), Standing.valueOf(f.grade().name()), f.states(), f.events(), f.rate(), f.actions());
-        }
-
-        private AuditRow finding() {
-            return new AuditRow(what, verdict, Grade.valueOf(standing.name()), states, events, rate, actions);
-        }
     }
 
     /**
@@ -326,15 +289,15 @@ public class Audit {
     private void prove(String name, Path folder, List<Path> proofs, Consumer<String> progress, Findings findings)
             throws InterruptedException {
         if (proofs.isEmpty()) {
-            findings.add(AuditRow.none("safety proof"));
+            findings.add(Row.none("safety proof"));
         } else if (extent != Extent.FULL) {
             findings.omit(Omission.PROOFS, "they were not asked for");
         } else if (!proofs.stream().allMatch(Files::isRegularFile)) {
-            findings.add(new AuditRow("proofs", "FAILED: one is missing", Grade.WRONG));
+            findings.add(new Row("proofs", "FAILED: one is missing", Standing.WRONG));
             proofs.stream().filter(proof -> !Files.isRegularFile(proof)).forEach(proof -> findings.explain(
                     Claims.FILE_NAME + " cites " + Words.path(proof) + ", which does not exist. Correct the name"));
         } else if (!CitedProofs.hasProver() || !CitedProofs.hasSolver()) {
-            findings.add(new AuditRow("proofs", "UNKNOWN: the prover or Z3 is not on the class path", Grade.UNDECIDED));
+            findings.add(new Row("proofs", "UNKNOWN: the prover or Z3 is not on the class path", Standing.UNDECIDED));
         } else {
             for (Path proof : proofs) {
                 String what = "proof " + ModuleSource.name(proof);
@@ -398,7 +361,7 @@ public class Audit {
                         "the directory of specifications", "name it (--specs DIR)"));
         ModelStages models = new ModelStages(folder, settings, some -> check(some, listener, findings), findings);
         findings.check("main model", models::main);
-        findings.add(AuditRow.none("machine"));
+        findings.add(Row.none("machine"));
         Duration before = Costs.threadTime();
         try (Replayer replayer = Replayer.of(folders())) {
             findings.check("recorded traces", () -> new ReplayChecks(replayer, failures, findings)
@@ -462,7 +425,7 @@ public class Audit {
         unfinished.remove(name);
         totals.put(name, findings.totals());
         remarks.put(name, findings.onlyOutdated().map(": "::concat).orElse(""));
-        return new Report(name, findings.all().stream().map(Row::of).toList(), findings.explanations());
+        return new Report(name, List.copyOf(findings.all()), findings.explanations());
     }
 
     private SpecFolders folders() {
@@ -493,6 +456,6 @@ public class Audit {
 
     /** Returns the result as a table that fits a narrow terminal, and a summary. */
     public static List<String> table(Report report) {
-        return AuditTable.of(report.algorithm(), report.rows().stream().map(Row::finding).toList());
+        return AuditTable.of(report.algorithm(), report.rows());
     }
 }

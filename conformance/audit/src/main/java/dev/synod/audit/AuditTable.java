@@ -21,12 +21,12 @@ final class AuditTable {
     }
 
     /** Returns the result as a table that fits a narrow terminal, and a summary. */
-    static List<String> of(String algorithm, List<AuditRow> rows) {
+    static List<String> of(String algorithm, List<Row> rows) {
         int column = rows.stream().mapToInt(row -> row.what().length()).filter(length -> length <= LONGEST_NAME).max()
                 .orElse(LONGEST_NAME) + 2;
         List<String> lines = new ArrayList<>();
         lines.add(algorithm);
-        for (AuditRow row : rows) {
+        for (Row row : rows) {
             String begun = row.what();
             if (begun.length() + 2 > column) {
                 lines.add(begun);
@@ -42,7 +42,7 @@ final class AuditTable {
     }
 
     /** Returns the outcome of an examination, with its figures. */
-    private static String text(AuditRow row) {
+    private static String text(Row row) {
         return Stream.of(row.verdict(), figure(row.states(), " states"), figure(row.events(), " events"),
                         row.rate() == null ? "" : figure(Math.round(row.rate()), " a second"), row.actions() == null ? ""
                         : row.actions() + " actions")
@@ -53,11 +53,11 @@ final class AuditTable {
         return n == null ? "" : String.format(Locale.ROOT, "%,d%s", n, what);
     }
 
-    private static String summary(List<AuditRow> rows) {
-        long wrong = count(rows, Grade.WRONG);
-        long undecided = count(rows, Grade.UNDECIDED);
-        long notRun = count(rows, Grade.NOT_RUN);
-        String none = rows.stream().filter(r -> r.grade() == Grade.NONE).map(AuditRow::what)
+    private static String summary(List<Row> rows) {
+        long wrong = count(rows, Standing.WRONG);
+        long undecided = count(rows, Standing.UNDECIDED);
+        long notRun = count(rows, Standing.NOT_RUN);
+        String none = rows.stream().filter(r -> r.standing() == Standing.NONE).map(Row::what)
                 .collect(Collectors.joining(", "));
         String passed = undecided > 0 ? "no check failed" : "all checks that ran passed";
         return (wrong > 0 ? wrong + " of " + rows.size() + " checks failed" : passed)
@@ -66,7 +66,7 @@ final class AuditTable {
                 + (none.isEmpty() ? "" : "; absent: " + none);
     }
 
-    private static long count(List<AuditRow> rows, Grade grade) {
-        return rows.stream().filter(row -> row.grade() == grade).count();
+    private static long count(List<Row> rows, Standing standing) {
+        return rows.stream().filter(row -> row.standing() == standing).count();
     }
 }

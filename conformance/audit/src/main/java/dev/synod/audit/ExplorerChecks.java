@@ -43,8 +43,8 @@ final class ExplorerChecks {
         Long states = pinned.isPresent() ? pinned.getAsLong() : null;
         if (!explored) {
             findings.omit(Omission.EXPLORATION);
-            findings.add(states == null ? AuditRow.none("explorer")
-                    : new AuditRow("explorer", "not run; using the pinned count", Grade.NOT_RUN, states, null, null,
+            findings.add(states == null ? Row.none("explorer")
+                    : new Row("explorer", "not run; using the pinned count", Standing.NOT_RUN, states, null, null,
                             null));
             return;
         }
@@ -61,34 +61,34 @@ final class ExplorerChecks {
                 good = tell(algorithm, what, explore(Explorer.of(algorithm, folders).model(larger.getValue()).tlc(false).progress(taken)),
                         "");
             } else {
-                findings.add(new AuditRow(what, "not run: an earlier model did not pass", Grade.NOT_RUN));
+                findings.add(new Row(what, "not run: an earlier model did not pass", Standing.NOT_RUN));
             }
         }
         if (good) {
-            findings.add(new AuditRow("explored actions", taken.summary(), Grade.GOOD));
+            findings.add(new Row("explored actions", taken.summary(), Standing.GOOD));
         }
     }
 
     /** Adds the outcome of an exploration and the size of its model, and returns whether it passed. */
     private boolean tell(AlgorithmProvider<?, ?> algorithm, String what, Exploration e, String pinned) {
         String outcome = e.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        Grade grade = switch (e.outcome().exitCode()) {
-            case 0 -> Grade.GOOD;
-            case 1 -> Grade.WRONG;
-            default -> Grade.UNDECIDED;
+        Standing standing = switch (e.outcome().exitCode()) {
+            case 0 -> Standing.GOOD;
+            case 1 -> Standing.WRONG;
+            default -> Standing.UNDECIDED;
         };
-        findings.add(new AuditRow(what, grade == Grade.GOOD
+        findings.add(new Row(what, standing == Standing.GOOD
                 ? "ok: " + outcome + pinned
                         + (e.model().possible().isEmpty() ? "" : "; always possible: " + String.join(", ", e.model().possible()))
-                : (grade == Grade.WRONG ? "FAILED: " : "UNKNOWN: ") + outcome,
-                grade, e.specStates(), e.transitions(), null, null));
-        findings.add(new AuditRow("what it covered", Coverage.of(algorithm, e.model()), Grade.GOOD));
-        if (grade != Grade.GOOD) {
+                : (standing == Standing.WRONG ? "FAILED: " : "UNKNOWN: ") + outcome,
+                standing, e.specStates(), e.transitions(), null, null));
+        findings.add(new Row("what it covered", Coverage.of(algorithm, e.model()), Standing.GOOD));
+        if (standing != Standing.GOOD) {
             Path file = failures.resolve(algorithm.name() + "-explored.ndjson");
             e.departure().ifPresent(d -> Findings.write(file, d.trace()));
             findings.explain(ExplorationStory.of(e, e.departure().isPresent() ? file.toString() : null));
         }
-        return grade == Grade.GOOD;
+        return standing == Standing.GOOD;
     }
 
     private Exploration explore(Explorer explorer) throws InterruptedException {

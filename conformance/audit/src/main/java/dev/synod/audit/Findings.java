@@ -25,14 +25,14 @@ final class Findings {
         void run() throws InterruptedException;
     }
 
-    private final List<AuditRow> all = new ArrayList<>();
+    private final List<Row> all = new ArrayList<>();
     private final List<String> explanations = new ArrayList<>();
     private final List<String> symptoms = new ArrayList<>();
     private final List<String> bookkeeping = new ArrayList<>();
     /** For each row that differs only from a record, the kind of that record. */
     private final List<String> outdated = new ArrayList<>();
     /** The rows of single models and traces, which are too many for a summary. */
-    private final List<AuditRow> itemized = new ArrayList<>();
+    private final List<Row> itemized = new ArrayList<>();
     private final Set<Omission> omissions = EnumSet.noneOf(Omission.class);
     /** Whether a check has failed and explained why. */
     private volatile boolean stopped;
@@ -46,26 +46,26 @@ final class Findings {
     private Optional<String> simulatedActions = Optional.empty();
     private Optional<String> mainProof = Optional.empty();
 
-    void add(AuditRow finding) {
+    void add(Row finding) {
         all.add(finding);
     }
 
-    void addModel(AuditRow finding) {
+    void addModel(Row finding) {
         itemized.add(finding);
         add(finding);
-        if (finding.grade() != Grade.NOT_RUN) {
+        if (finding.standing() != Standing.NOT_RUN) {
             models++;
         }
     }
 
-    void addRecordedTrace(AuditRow finding) {
+    void addRecordedTrace(Row finding) {
         itemized.add(finding);
         add(finding);
         traces++;
     }
 
     /** Adds a proof that has passed, with its invariants. Each is a name, which words about its premise may follow. */
-    void addProof(AuditRow finding, List<String> invariants) {
+    void addProof(Row finding, List<String> invariants) {
         add(finding);
         proofs++;
         invariants.stream().filter(each -> (each + " ").startsWith(mainName + " ")).findFirst()
@@ -79,13 +79,13 @@ final class Findings {
 
     /** Returns a line that says so and what still holds, if only records differ. */
     Optional<String> onlyOutdated() {
-        long failed = all.stream().filter(row -> row.grade() == Grade.WRONG || row.grade() == Grade.UNDECIDED).count();
+        long failed = all.stream().filter(row -> row.standing() == Standing.WRONG || row.standing() == Standing.UNDECIDED).count();
         if (failed == 0 || failed > outdated.size()) {
             return Optional.empty();
         }
         String ofModels = Words.of(models, "model") + " with the expected result"
                 + (mainName.isEmpty() ? "" : ", so " + mainName + " holds in the main model");
-        Stream<String> others = all.stream().filter(row -> row.grade() == Grade.GOOD && !itemized.contains(row)).map(AuditRow::what);
+        Stream<String> others = all.stream().filter(row -> row.standing() == Standing.GOOD && !itemized.contains(row)).map(Row::what);
         return Optional.of("only " + String.join(" and ", outdated.stream().distinct().toList()) + " differ. Still passing: "
                 + Stream.concat(Stream.of(ofModels).filter(any -> models > 0), others).collect(Collectors.joining("; ")));
     }
@@ -98,7 +98,7 @@ final class Findings {
     /** Likewise, with a row that gives the reason. */
     void omit(Omission omission, String reason) {
         omit(omission);
-        add(new AuditRow(omission.label(), "not run: " + reason, Grade.NOT_RUN));
+        add(new Row(omission.label(), "not run: " + reason, Standing.NOT_RUN));
     }
 
     /** Notes how many of the specification's actions the simulated runs have taken. */
@@ -107,7 +107,7 @@ final class Findings {
     }
 
     void addMainInvariant(MainResult result) {
-        AuditRow finding = result.row();
+        Row finding = result.row();
         mainName = result.main().invariant();
         itemized.add(finding);
         add(finding);
@@ -115,7 +115,7 @@ final class Findings {
     }
 
     AuditTotals totals() {
-        long events = all.stream().map(AuditRow::events).filter(Objects::nonNull).mapToLong(Long::longValue).sum();
+        long events = all.stream().map(Row::events).filter(Objects::nonNull).mapToLong(Long::longValue).sum();
         return new AuditTotals(models, proofs, traces, events, Set.copyOf(omissions), mainInvariant, mainProof, simulatedActions);
     }
 
@@ -154,7 +154,7 @@ final class Findings {
     void check(String what, Check check) throws InterruptedException {
         if (stopped) {
             if (!skipped) {
-                add(new AuditRow("later checks", "not run: the audit stops at the first cause", Grade.NOT_RUN));
+                add(new Row("later checks", "not run: the audit stops at the first cause", Standing.NOT_RUN));
             }
             skipped = true;
             return;
@@ -165,10 +165,10 @@ final class Findings {
         try {
             check.run();
         } catch (FailedMachineException | InvalidMachineException e) {
-            add(new AuditRow(what, "FAILED: the machine failed", Grade.WRONG));
+            add(new Row(what, "FAILED: the machine failed", Standing.WRONG));
             explain(what + ": " + e.getMessage());
         }
-        if (explanations.size() > lines && all.stream().skip(rows).anyMatch(finding -> finding.grade() == Grade.WRONG)) {
+        if (explanations.size() > lines && all.stream().skip(rows).anyMatch(finding -> finding.standing() == Standing.WRONG)) {
             stopped = true;
         }
     }
@@ -180,12 +180,12 @@ final class Findings {
     /** Ends the checks, because the code is still inside an action. */
     void abandon(String why, List<String> frames) {
         stopped = true;
-        add(new AuditRow("the code", "UNKNOWN: " + why, Grade.UNDECIDED));
+        add(new Row("the code", "UNKNOWN: " + why, Standing.UNDECIDED));
         explain(why + ", and may loop forever:");
         explain(frames);
     }
 
-    List<AuditRow> all() {
+    List<Row> all() {
         return all;
     }
 

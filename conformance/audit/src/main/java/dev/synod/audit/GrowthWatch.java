@@ -53,7 +53,7 @@ final class GrowthWatch implements CheckListener {
 
     void report(Findings findings) {
         if (!outgrown.isEmpty()) {
-            findings.add(new AuditRow("size of a model", "FAILED: " + outgrown, Grade.WRONG));
+            findings.add(new Row("size of a model", "FAILED: " + outgrown, Standing.WRONG));
             findings.explain(outgrown + ", so its search was stopped. Look for an action that can repeat"
                     + " forever; if the change is intended, update the counts " + howToPin);
         }

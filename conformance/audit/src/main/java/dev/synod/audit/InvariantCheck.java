@@ -137,8 +137,8 @@ final class InvariantCheck {
                 String outcome = violated.isEmpty() ? "a run is " + verdict.word()
                         : "a run violates " + String.join(", ", violated);
                 boolean unknown = verdict instanceof Verdict.Unknown;
-                findings.add(new AuditRow(WHAT, (unknown ? "UNKNOWN: " : "FAILED: ") + outcome,
-                        unknown ? Grade.UNDECIDED : Grade.WRONG));
+                findings.add(new Row(WHAT, (unknown ? "UNKNOWN: " : "FAILED: ") + outcome,
+                        unknown ? Standing.UNDECIDED : Standing.WRONG));
                 replays.explain(algorithm, failure.get(), new PropertyChoice(choice.module(), violated, List.of()),
                         choice.module() == null ? "" : " --spec " + Words.shell(Words.path(choice.module())));
                 if (!violated.isEmpty()) {
@@ -151,9 +151,9 @@ final class InvariantCheck {
         }
         String sizes = String.join(", ", schedules.stream().map(Schedule::nodes).distinct().sorted()
                 .map(String::valueOf).toList());
-        findings.add(new AuditRow(WHAT, "ok: " + held.size() + " hold in " + Words.of(schedules.size(), "run") + " of "
+        findings.add(new Row(WHAT, "ok: " + held.size() + " hold in " + Words.of(schedules.size(), "run") + " of "
                 + sizes + " nodes" + listed("; cannot be evaluated: ", undecided)
-                + listed("; not stated for every run: ", inapplicable), Grade.GOOD));
+                + listed("; not stated for every run: ", inapplicable), Standing.GOOD));
     }
 
     private static String listed(String heading, Set<String> names) {

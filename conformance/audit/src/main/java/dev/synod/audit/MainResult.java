@@ -17,11 +17,11 @@ record MainResult(MainModel main, long states, Optional<ModelScope> scope) {
     private static final String CONDITIONAL = "conditional, so not checked in relaxed models or simulated runs";
 
     /** Returns the row of the audit's table. */
-    AuditRow row() {
+    Row row() {
         String covered = scope.map(ModelScope::text).orElse("actions not counted")
                 + (main.holdsInEveryRun() ? "" : "; " + CONDITIONAL);
         String verdict = "ok: " + main.invariant() + " (" + main.instance() + "; " + covered + ")";
-        return new AuditRow("main invariant", verdict, Grade.GOOD, states, null, null, null);
+        return new Row("main invariant", verdict, Standing.GOOD, states, null, null, null);
     }
 
     String headline() {

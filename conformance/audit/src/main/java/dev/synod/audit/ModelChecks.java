@@ -93,7 +93,7 @@ final class ModelChecks {
             List<Model> all = ModelFinder.models(folder);
             return new Selection(all, MainModel.of(folder, all));
         } catch (UnusableInputException e) {
-            findings.add(new AuditRow("models", "FAILED: they are invalid", Grade.WRONG));
+            findings.add(new Row("models", "FAILED: they are invalid", Standing.WRONG));
             findings.explain(String.valueOf(e.getMessage()));
             return new Selection(List.of(), Optional.empty());
         }
@@ -107,31 +107,31 @@ final class ModelChecks {
         long leftOut = report.models().stream().filter(CheckedModel::leftOut).count();
         if (leftOut > 0) {
             findings.omit(Omission.FAILING_MODELS);
-            findings.add(new AuditRow(leftOut + " models that are expected to fail", "not run: " + report.models().stream()
-                    .filter(CheckedModel::leftOut).findFirst().orElseThrow().reasons().get(0), Grade.NOT_RUN));
+            findings.add(new Row(leftOut + " models that are expected to fail", "not run: " + report.models().stream()
+                    .filter(CheckedModel::leftOut).findFirst().orElseThrow().reasons().get(0), Standing.NOT_RUN));
         }
         // The last row that fails is the cause.
         Comparator<CheckedModel> causesLast =
                 Comparator.comparing(model -> report.failures().contains(model) && breaksSpecification(model));
         for (CheckedModel model : report.models().stream().filter(m -> !m.leftOut()).sorted(causesLast).toList()) {
-            Grade grade = grade(model.verdict());
+            Standing standing = standing(model.verdict());
             String result = result(model);
-            if (grade == Grade.NOT_RUN) {
+            if (standing == Standing.NOT_RUN) {
                 findings.omit(Omission.DEEP_MODELS);
             }
-            findings.addModel(new AuditRow("model " + model.model().shortName(),
-                    grade == Grade.NOT_RUN ? "not run" : model.verdict().label() + ": " + result
+            findings.addModel(new Row("model " + model.model().shortName(),
+                    standing == Standing.NOT_RUN ? "not run" : model.verdict().label() + ": " + result
                     + (model.upToDate() ? " (up to date)" : ""),
-                    grade, model.outcome().map(o -> o.distinct()).orElse(null), null, null, null));
+                    standing, model.outcome().map(o -> o.distinct()).orElse(null), null, null, null));
             if (model.onlyCountsDiffer()) {
                 findings.noteOutdated("pinned counts");
             }
-            boolean holds = grade == Grade.GOOD || model.onlyCountsDiffer();
+            boolean holds = standing == Standing.GOOD || model.onlyCountsDiffer();
             if (holds && main.isPresent() && main.get().model().name().equals(model.model().name())) {
                 Optional<ModelScope> scope = ModelScope.of(model.model(), library);
                 findings.addMainInvariant(new MainResult(main.get(), model.outcome().map(Outcome::distinct).orElse(0L), scope));
                 scope.filter(found -> !found.missing().isEmpty()).ifPresent(found -> findings.add(
-                        new AuditRow("actions that it lacks", String.join(", ", found.missing()), Grade.GOOD)));
+                        new Row("actions that it lacks", String.join(", ", found.missing()), Standing.GOOD)));
             }
         }
         // Those without a place are about how the checker searched, which the pinned result settles.
@@ -173,8 +173,8 @@ final class ModelChecks {
     }
 
     static void passedOver(List<String> found, Findings findings) {
-        findings.add(new AuditRow("names and properties", found.isEmpty() ? "ok: each property lists a failing model or a reason"
-                : "FAILED: " + found.size() + " not checked", Grade.of(found.isEmpty())));
+        findings.add(new Row("names and properties", found.isEmpty() ? "ok: each property lists a failing model or a reason"
+                : "FAILED: " + found.size() + " not checked", Standing.of(found.isEmpty())));
         found.forEach(line -> findings.explainLast("not checked: " + line));
     }
 
@@ -186,21 +186,21 @@ final class ModelChecks {
         }
         List<String> found = LivenessRecord.passedOver(folder, name);
         if (!record.get().of().equals(LivenessRecord.of(folder, List.of()).of())) {
-            findings.add(new AuditRow("liveness mutants", "not run: their record is out of date", Grade.NOT_RUN));
+            findings.add(new Row("liveness mutants", "not run: their record is out of date", Standing.NOT_RUN));
             found.forEach(line -> findings.explainLast("note: " + line));
         } else {
-            findings.add(new AuditRow("liveness mutants", found.isEmpty() ? "ok: " + record.get().summary() + ", as recorded earlier"
-                    : "FAILED: " + found.size() + " not checked", Grade.of(found.isEmpty())));
+            findings.add(new Row("liveness mutants", found.isEmpty() ? "ok: " + record.get().summary() + ", as recorded earlier"
+                    : "FAILED: " + found.size() + " not checked", Standing.of(found.isEmpty())));
             found.forEach(line -> findings.explainLast("not checked: " + line));
         }
     }
 
-    private static Grade grade(ModelVerdict verdict) {
+    private static Standing standing(ModelVerdict verdict) {
         return switch (verdict) {
-            case AS_EXPECTED -> Grade.GOOD;
-            case UNEXPECTED, UNUSABLE -> Grade.WRONG;
-            case UNDECIDED, UNSUPPORTED -> Grade.UNDECIDED;
-            case SKIPPED -> Grade.NOT_RUN;
+            case AS_EXPECTED -> Standing.GOOD;
+            case UNEXPECTED, UNUSABLE -> Standing.WRONG;
+            case UNDECIDED, UNSUPPORTED -> Standing.UNDECIDED;
+            case SKIPPED -> Standing.NOT_RUN;
         };
     }
 }

@@ -51,8 +51,8 @@ final class ModelStages {
             if (models.stream().anyMatch(Model::deep)) {
                 findings.omit(Omission.DEEP_MODELS);
             }
-            findings.add(new AuditRow(Words.of(models.size(), "other model"),
-                    "not run: only the main model was asked for", Grade.NOT_RUN));
+            findings.add(new Row(Words.of(models.size(), "other model"),
+                    "not run: only the main model was asked for", Standing.NOT_RUN));
             models.clear();
         }
         List<Model> passing = models.stream()

@@ -96,7 +96,7 @@ final class NeighbourSearch {
         try {
             Path record = record(module, quick);
             if (Files.isRegularFile(record) && !settings.rerun()) {
-                findings.add(new AuditRow(WHAT, Files.readString(record) + " (up to date)", Grade.GOOD));
+                findings.add(new Row(WHAT, Files.readString(record) + " (up to date)", Standing.GOOD));
                 return;
             }
             ResolvedSpec spec = source(module).resolve(Overrides.NONE);
@@ -111,19 +111,19 @@ final class NeighbourSearch {
                 return;
             } else if (complete + cut == 0) {
                 String why = unusable > 0 ? "none of them can be evaluated" : "their liveness cannot be judged";
-                findings.add(new AuditRow(WHAT, "not run: " + why, Grade.NOT_RUN));
+                findings.add(new Row(WHAT, "not run: " + why, Standing.NOT_RUN));
                 return;
             }
             String verdict = "ok: " + complete + " searched completely and " + cut + " in part, "
                     + unusable + " cannot be evaluated; " + Words.of(states, "state")
                     + (withoutLiveness == 0 ? "" : "; liveness left out in " + withoutLiveness);
-            findings.add(new AuditRow(WHAT, verdict, Grade.GOOD));
+            findings.add(new Row(WHAT, verdict, Standing.GOOD));
             // A module may have been edited meanwhile.
             if (record.equals(record(module, quick))) {
                 Findings.write(record, verdict.getBytes(StandardCharsets.UTF_8));
             }
         } catch (ResolutionException | RefusedException | UnusableInputException e) {
-            findings.add(new AuditRow(WHAT, "not run: the engine cannot load the modules", Grade.NOT_RUN));
+            findings.add(new Row(WHAT, "not run: the engine cannot load the modules", Standing.NOT_RUN));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -253,7 +253,7 @@ final class NeighbourSearch {
         boolean confirmed = checked.verdict() == ModelVerdict.UNEXPECTED;
         String which = model.shortName() + " " + neighbour.change();
         String outcome = (confirmed ? "FAILED: violates " : "UNKNOWN: may violate ") + property;
-        findings.add(new AuditRow(WHAT, outcome + ": " + which, confirmed ? Grade.WRONG : Grade.UNDECIDED));
+        findings.add(new Row(WHAT, outcome + ": " + which, confirmed ? Standing.WRONG : Standing.UNDECIDED));
         findings.explain(property + (confirmed ? " is" : " may be") + " violated in the model " + which);
         StringBuilder again = new StringBuilder("synod check " + Words.shell(Words.path(model.module())))
                 .append(" --cfg ").append(Words.shell(Words.path(file)));

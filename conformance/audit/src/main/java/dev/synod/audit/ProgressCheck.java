@@ -88,7 +88,7 @@ final class ProgressCheck {
     void run(long seed, boolean thorough, Findings findings) {
         Set<String> excused = algorithm.livelocking().orElse(Set.of());
         if (!algorithm.policies().containsAll(excused)) {
-            findings.add(new AuditRow(WHAT, "FAILED: livelocking() names an unknown policy", Grade.WRONG));
+            findings.add(new Row(WHAT, "FAILED: livelocking() names an unknown policy", Standing.WRONG));
             findings.explain(algorithm.name() + ": livelocking() has " + excused + ", expected some of "
                     + algorithm.policies() + ". Correct the name");
             return;
@@ -105,7 +105,7 @@ final class ProgressCheck {
                 for (String policy : policies) {
                     if (!sample(goal, instance, policy, seed, steps) && ++failing > mayBeStuck) {
                         stuck.values().forEach(findings::explain);
-                        findings.add(new AuditRow(WHAT, "FAILED: none after the faults have ended", Grade.WRONG));
+                        findings.add(new Row(WHAT, "FAILED: none after the faults have ended", Standing.WRONG));
                         return;
                     }
                 }
@@ -130,8 +130,8 @@ final class ProgressCheck {
         }
         String under = policies.isEmpty() ? "a policy for each setting" : String.join(", ", policies);
         String down = mostDown == 0 ? "" : ", with up to " + Words.of(mostDown, "node") + " down";
-        findings.add(new AuditRow(WHAT, (rest.isEmpty() ? "ok: " : "ok in part: ") + String.join(", ", reached) + " in "
-                + Words.of(runs, "run") + " under " + under + down + rest, Grade.GOOD));
+        findings.add(new Row(WHAT, (rest.isEmpty() ? "ok: " : "ok in part: ") + String.join(", ", reached) + " in "
+                + Words.of(runs, "run") + " under " + under + down + rest, Standing.GOOD));
         boolean promised = instances.stream().anyMatch(instance -> instance.mostDown().isPresent());
         if (!promised && (!algorithm.network().isReliable() || instances.get(0).ensemble().crashes())) {
             findings.omit(Omission.UNDECLARED_PROGRESS);

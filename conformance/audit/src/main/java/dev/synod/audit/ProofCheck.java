@@ -116,10 +116,10 @@ final class ProofCheck {
                 checkCitations(folder, findings);
             }
         } catch (UnsupportedByToolException e) {
-            findings.add(new AuditRow(what, "UNKNOWN: Z3 cannot be loaded", Grade.UNDECIDED));
+            findings.add(new Row(what, "UNKNOWN: Z3 cannot be loaded", Standing.UNDECIDED));
             findings.explain(String.valueOf(e.getMessage()));
         } catch (UnusableInputException e) {
-            findings.add(new AuditRow(what, "FAILED: it is invalid", Grade.WRONG));
+            findings.add(new Row(what, "FAILED: it is invalid", Standing.WRONG));
             findings.explain(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -138,7 +138,7 @@ final class ProofCheck {
 
     private void checkCitations(Path folder, Findings findings) {
         for (String cited : CitedProofs.unproved(folder, module, passed.theorems())) {
-            findings.add(new AuditRow("theorem " + cited, "UNKNOWN: its module does not prove it", Grade.UNDECIDED));
+            findings.add(new Row("theorem " + cited, "UNKNOWN: its module does not prove it", Standing.UNDECIDED));
             findings.explain(Claims.FILE_NAME + " cites " + cited + ", which is not among the theorems that this module "
                     + "proves; a hint is none. Correct the name, or cite the module in which the theorem stands");
         }
@@ -200,7 +200,7 @@ final class ProofCheck {
 
     private void proved(String what, String remark, Findings findings) {
         String stated = passed.invariants().isEmpty() ? "" : " " + String.join(", ", passed.invariants());
-        findings.addProof(new AuditRow(what, "ok: proved" + stated + passed.conditions() + remark, Grade.GOOD), passed.invariants());
+        findings.addProof(new Row(what, "ok: proved" + stated + passed.conditions() + remark, Standing.GOOD), passed.invariants());
     }
 
     private static String text(ResolvedSpec spec, Expr formula) {
@@ -213,9 +213,9 @@ final class ProofCheck {
             return;
         }
         findings.add(switch (result) {
-            case REFUTED -> new AuditRow(what, "FAILED: an obligation is false", Grade.WRONG);
-            case UNCONFIRMED -> new AuditRow(what, "UNKNOWN: the kernel has not confirmed it", Grade.UNDECIDED);
-            default -> new AuditRow(what, "UNKNOWN: an obligation is open", Grade.UNDECIDED);
+            case REFUTED -> new Row(what, "FAILED: an obligation is false", Standing.WRONG);
+            case UNCONFIRMED -> new Row(what, "UNKNOWN: the kernel has not confirmed it", Standing.UNDECIDED);
+            default -> new Row(what, "UNKNOWN: an obligation is open", Standing.UNDECIDED);
         });
         Consumer<String> explanation = result == Result.REFUTED ? findings::explain : findings::explainSymptom;
         explanation.accept(Words.path(module) + ": the proof " + (refuted ? "fails" : "is not complete"));

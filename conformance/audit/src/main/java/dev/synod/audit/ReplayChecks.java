@@ -88,11 +88,11 @@ final class ReplayChecks {
         List<String> never = schedules.size() < ENOUGH_FOR_EVERY_ACTION ? List.of() : report.actions().entrySet().stream()
                 .filter(action -> action.getValue() == 0).map(Map.Entry::getKey).toList();
         String taken = never.isEmpty() ? verdict : "FAILED: never taken: " + String.join(", ", never);
-        findings.add(finding(report, taken, Grade.of(never.isEmpty())));
+        findings.add(finding(report, taken, Standing.of(never.isEmpty())));
         findings.noteSimulated(report.actionsCovered(), report.actions().size());
         boolean narrow = schedules.size() >= ENOUGH_FOR_EVERY_ACTION && report.different() < DIFFERENT;
-        findings.add(new AuditRow("what they covered", (narrow ? "FAILED: only " : "ok: ") + Coverage.of(algorithm, schedules,
-                report.different()), Grade.of(!narrow)));
+        findings.add(new Row("what they covered", (narrow ? "FAILED: only " : "ok: ") + Coverage.of(algorithm, schedules,
+                report.different()), Standing.of(!narrow)));
         // The comparison of steps may yet find the guard that is the cause.
         never.forEach(action -> findings.explainSymptom(algorithm.name() + ": no schedule takes the specification's action " + action));
     }
@@ -103,15 +103,15 @@ final class ReplayChecks {
         long violating = count(report, Verdict.Violated.class);
         long leaving = report.failures().size() - unknown - violating;
         if (count(report, Verdict.Malformed.class) == report.failures().size()) {
-            findings.add(finding(report, "FAILED: " + leaving + " could not be validated", Grade.WRONG));
+            findings.add(finding(report, "FAILED: " + leaving + " could not be validated", Standing.WRONG));
         } else if (report.failures().stream().allMatch(run -> undoneAction(run).isPresent())) {
-            findings.add(finding(report, "FAILED: " + leaving + " came to rest while an action was possible", Grade.WRONG));
+            findings.add(finding(report, "FAILED: " + leaving + " came to rest while an action was possible", Standing.WRONG));
         } else if (leaving > 0) {
-            findings.add(finding(report, "FAILED: " + leaving + " left the specification", Grade.WRONG));
+            findings.add(finding(report, "FAILED: " + leaving + " left the specification", Standing.WRONG));
         } else if (violating > 0) {
-            findings.add(finding(report, "FAILED: " + violating + " violated " + main.orElseThrow().name(), Grade.WRONG));
+            findings.add(finding(report, "FAILED: " + violating + " violated " + main.orElseThrow().name(), Standing.WRONG));
         } else {
-            findings.add(finding(report, "UNKNOWN: " + unknown + " could not be decided", Grade.UNDECIDED));
+            findings.add(finding(report, "UNKNOWN: " + unknown + " could not be decided", Standing.UNDECIDED));
         }
         Comparator<Conformance.Failure> decidedFirst = Comparator.comparing(run -> run.result().verdict() instanceof Verdict.Unknown);
         explain(algorithm, Collections.min(report.failures(), decidedFirst.thenComparingLong(run -> run.result().events())),
@@ -145,15 +145,15 @@ final class ReplayChecks {
         return report.failures().stream().map(failure -> failure.result().verdict()).filter(kind::isInstance).count();
     }
 
-    private static AuditRow finding(Conformance.Report report, String verdict, Grade grade) {
-        return new AuditRow(report.schedules() + " simulated schedules", verdict, grade, null, report.events(), report.eventsPerSecond(),
+    private static Row finding(Conformance.Report report, String verdict, Standing standing) {
+        return new Row(report.schedules() + " simulated schedules", verdict, standing, null, report.events(), report.eventsPerSecond(),
                 report.actionsCovered() + " of " + report.actions().size());
     }
 
     void mutants(AlgorithmProvider<?, ?> algorithm, List<Mutant> all,
             Consumer<String> progress) {
         if (all.isEmpty()) {
-            findings.add(AuditRow.none("mutants"));
+            findings.add(Row.none("mutants"));
             return;
         }
         progress.accept(algorithm.name() + ": " + all.size() + " mutants");
@@ -173,9 +173,9 @@ final class ReplayChecks {
         // The stated reason quotes the specification, so a harmless edit of that can put it out of date.
         String verdict = surviving > 0 ? "FAILED: " + surviving + " not rejected"
                 : otherwise > 0 ? "out of date: " + otherwise + " rejected for another reason" : "ok: each rejected for its reason";
-        Grade grade = surviving > 0 ? Grade.WRONG : otherwise > 0 ? Grade.UNDECIDED : Grade.GOOD;
-        findings.add(new AuditRow(all.size() + " mutants", verdict, grade));
-        if (grade == Grade.UNDECIDED) {
+        Standing standing = surviving > 0 ? Standing.WRONG : otherwise > 0 ? Standing.UNDECIDED : Standing.GOOD;
+        findings.add(new Row(all.size() + " mutants", verdict, standing));
+        if (standing == Standing.UNDECIDED) {
             findings.noteOutdated("the stated reasons of mutants");
         }
     }
@@ -190,7 +190,7 @@ final class ReplayChecks {
             }
         }
         if (outcomes.isEmpty()) {
-            findings.add(AuditRow.none("recorded traces"));
+            findings.add(Row.none("recorded traces"));
         }
         return outcomes;
     }
@@ -203,12 +203,12 @@ final class ReplayChecks {
                 accepted(outcome);
                 continue;
             }
-            findings.addRecordedTrace(new AuditRow("trace " + outcome.trace().getFileName(),
+            findings.addRecordedTrace(new Row("trace " + outcome.trace().getFileName(),
                     (outcome.asExpected() ? "ok: " : "out of date: now ") + outcome.result().verdict().word()
                             + (outcome.result().complete() || !outcome.asExpected()
                                     || !outcome.expected().verdict().equals("incomplete") ? "" : ", incomplete")
                             + alone(outcome.result().second()),
-                    outcome.asExpected() ? Grade.GOOD : Grade.UNDECIDED, null, outcome.result().events(), null,
+                    outcome.asExpected() ? Standing.GOOD : Standing.UNDECIDED, null, outcome.result().events(), null,
                     outcome.result().actionsCovered() + " of " + outcome.result().actions().size()));
             if (!outcome.asExpected()) {
                 unexpected.add(outcome);
@@ -233,8 +233,8 @@ final class ReplayChecks {
 
     /** The audit goes on, because a later check may show what harm the step does. */
     private void accepted(Outcome forbidden) {
-        findings.addRecordedTrace(new AuditRow("trace " + forbidden.trace().getFileName(), "FAILED: a forbidden trace is accepted",
-                Grade.WRONG));
+        findings.addRecordedTrace(new Row("trace " + forbidden.trace().getFileName(), "FAILED: a forbidden trace is accepted",
+                Standing.WRONG));
         String guard = forbidden.expected().conjunct() == null ? "" : ", which it rejected by " + forbidden.expected().conjunct();
         findings.explainLast("The specification now accepts " + Words.path(forbidden.trace()) + guard + ". Restore the condition; if"
                 + " the run is meant to be allowed, change its verdict to \"ok\" in " + RecordedTraces.EXPECTATIONS);

@@ -74,15 +74,15 @@ final class SearchCheck {
         if (result.failure().isPresent()) {
             throw result.failure().get().exception();
         } else if (result.departure().isEmpty()) {
-            findings.add(new AuditRow("adversarial schedules", "ok: " + extent + (scripts.isEmpty() ? ""
-                    : ", also along " + Words.of(scripts.size(), "counterexample")), Grade.GOOD, null, result.steps(), null, null));
+            findings.add(new Row("adversarial schedules", "ok: " + extent + (scripts.isEmpty() ? ""
+                    : ", also along " + Words.of(scripts.size(), "counterexample")), Standing.GOOD, null, result.steps(), null, null));
             testActions(instances, scripts, thorough, seed);
             return;
         }
         SearchResult.Departure departure = result.departure().get();
         boolean decided = departure.result().verdict().exitCode() == 1;
-        findings.add(new AuditRow("adversarial schedules", decided ? "FAILED: one left the specification" : "UNKNOWN",
-                decided ? Grade.WRONG : Grade.UNDECIDED));
+        findings.add(new Row("adversarial schedules", decided ? "FAILED: one left the specification" : "UNKNOWN",
+                decided ? Standing.WRONG : Standing.UNDECIDED));
         findings.explain(algorithm.name() + ": with " + departure.run().instance() + " and " + departure.run().how() + " (seed " + seed
                 + "):");
         boolean atEnd = departure.result().verdict() instanceof Verdict.Diverged diverged && diverged.divergence().atEnd();
@@ -111,13 +111,13 @@ final class SearchCheck {
         findings.explain(result.difference());
         if (result.unsupported().isPresent()) {
             findings.omit(Omission.UNSUPPORTED_STEPS);
-            findings.add(new AuditRow("varied inputs", "not run: " + result.unsupported().get(), Grade.NOT_RUN));
+            findings.add(new Row("varied inputs", "not run: " + result.unsupported().get(), Standing.NOT_RUN));
         } else if (!result.difference().isEmpty()) {
-            findings.add(new AuditRow("varied inputs", "FAILED: code and specification differ", Grade.WRONG));
+            findings.add(new Row("varied inputs", "FAILED: code and specification differ", Standing.WRONG));
         } else if (result.states() == 0) {
-            findings.add(new AuditRow("varied inputs", "not run: no state was compared", Grade.NOT_RUN));
+            findings.add(new Row("varied inputs", "not run: no state was compared", Standing.NOT_RUN));
         } else {
-            findings.add(new AuditRow("varied inputs", "ok", Grade.GOOD, result.states(), null, null, null));
+            findings.add(new Row("varied inputs", "ok", Standing.GOOD, result.states(), null, null, null));
         }
     }
 

@@ -85,8 +85,8 @@ final class StepChecks {
         String others = result.notCompared().isEmpty() ? "" : "; not compared: " + String.join(", ", result.notCompared());
         if (report("guided search", result, "the same steps on walks from rare states" + others, findings)) {
             conjuncts(check.conjuncts(), explored, findings);
-            findings.add(new AuditRow("searches from deep states", check.deepStates(), Grade.GOOD));
-            findings.add(new AuditRow("large numbers", check.largeNumbers(), Grade.GOOD));
+            findings.add(new Row("searches from deep states", check.deepStates(), Standing.GOOD));
+            findings.add(new Row("large numbers", check.largeNumbers(), Standing.GOOD));
         }
     }
 
@@ -95,11 +95,11 @@ final class StepChecks {
         findings.explain(result.difference());
         if (result.unsupported().isPresent()) {
             findings.omit(Omission.UNSUPPORTED_STEPS);
-            findings.add(new AuditRow(what, "not run: " + result.unsupported().get(), Grade.NOT_RUN));
+            findings.add(new Row(what, "not run: " + result.unsupported().get(), Standing.NOT_RUN));
         } else if (!result.difference().isEmpty()) {
-            findings.add(new AuditRow(what, "FAILED: code and specification differ", Grade.WRONG));
+            findings.add(new Row(what, "FAILED: code and specification differ", Standing.WRONG));
         } else {
-            findings.add(new AuditRow(what, "ok: " + extent, Grade.GOOD, result.states(), null, null, null));
+            findings.add(new Row(what, "ok: " + extent, Standing.GOOD, result.states(), null, null, null));
             return true;
         }
         return false;
@@ -111,10 +111,10 @@ final class StepChecks {
      */
     static void conjuncts(Conjuncts conjuncts, boolean explored, Findings findings) {
         boolean stale = explored && !conjuncts.stale().isEmpty();
-        findings.add(new AuditRow("conjuncts of guards", (stale ? "FAILED: stale reasons; " : "") + conjuncts.summary(), Grade.of(!stale)));
+        findings.add(new Row("conjuncts of guards", (stale ? "FAILED: stale reasons; " : "") + conjuncts.summary(), Standing.of(!stale)));
         conjuncts.stale().forEach(line -> findings.explainLast(explored ? line : "note: " + line));
-        conjuncts.explained().forEach(conjunct -> findings.add(new AuditRow("conjunct", "explained: " + conjunct, Grade.GOOD)));
-        conjuncts.open().forEach(conjunct -> findings.add(new AuditRow("conjunct", "NEITHER REACHED NOR EXPLAINED: " + conjunct,
-                Grade.NOT_RUN)));
+        conjuncts.explained().forEach(conjunct -> findings.add(new Row("conjunct", "explained: " + conjunct, Standing.GOOD)));
+        conjuncts.open().forEach(conjunct -> findings.add(new Row("conjunct", "NEITHER REACHED NOR EXPLAINED: " + conjunct,
+                Standing.NOT_RUN)));
     }
 }

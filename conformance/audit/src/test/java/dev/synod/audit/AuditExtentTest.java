@@ -3,7 +3,6 @@ package dev.synod.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.audit.Audit.Extent;
-import dev.synod.audit.Audit.Standing;
 import dev.synod.audit.mutation.BytecodeMutant;
 import dev.synod.audit.steps.StepCheck;
 import dev.synod.check.CheckListener;

@@ -213,7 +213,7 @@ class AuditStrengthTest {
         try {
             Audit.Report report = audit.run(algorithm, 200, 1, 200, CheckListener.NONE, line -> { });
             judge(name, mutant.name(), report, report.rows().stream()
-                    .filter(row -> row.standing() == Audit.Standing.WRONG || row.what().equals("the code"))
+                    .filter(row -> row.standing() == Standing.WRONG || row.what().equals("the code"))
                     .findFirst());
         } finally {
             // Makes a mutant throw that the audit has abandoned in a loop.
@@ -244,7 +244,7 @@ class AuditStrengthTest {
         }
         System.out.println(mutant.description());
         judge(name, mutant.name(), report,
-                cause.map(text -> new Audit.Row("progress", text, Audit.Standing.WRONG, null, null, null, null)));
+                cause.map(text -> new Row("progress", text, Standing.WRONG, null, null, null, null)));
     }
 
     /** The code is assumed to have the same mistake, so it is not run. */
@@ -255,14 +255,14 @@ class AuditStrengthTest {
                 .orElseThrow(() -> new TestAbortedException("the module no longer has the mutant " + key));
         Audit.Report report = with(mutant, () -> OF_MODULES.run(name, CheckListener.NONE));
         judge(name, key, report, report.rows().stream()
-                .filter(row -> row.standing() == Audit.Standing.WRONG && REFUTED.matcher(row.verdict()).matches())
+                .filter(row -> row.standing() == Standing.WRONG && REFUTED.matcher(row.verdict()).matches())
                 .findFirst());
     }
 
-    private static void judge(String name, String mutant, Audit.Report report, Optional<Audit.Row> cause)
+    private static void judge(String name, String mutant, Audit.Report report, Optional<Row> cause)
             throws IOException {
         List<String> others = report.rows().stream()
-                .filter(row -> row.standing() == Audit.Standing.WRONG || row.standing() == Audit.Standing.UNDECIDED)
+                .filter(row -> row.standing() == Standing.WRONG || row.standing() == Standing.UNDECIDED)
                 .map(row -> row.what() + ": " + row.verdict()).toList();
         System.out.println(String.join("\t", name, mutant,
                 cause.map(row -> row.what() + ": " + row.verdict()).orElse("survives " + others)));

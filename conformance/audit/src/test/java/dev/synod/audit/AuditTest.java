@@ -2,7 +2,6 @@ package dev.synod.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.audit.Audit.Standing;
 import dev.synod.audit.mutation.LivenessRecord;
 import dev.synod.check.CheckListener;
 import dev.synod.check.CheckSettings;
@@ -165,7 +164,7 @@ class AuditTest {
             }
 
             assertThat(findings.all().get(0).what()).isEqualTo("explorer");
-            assertThat(findings.all().get(0).grade()).isEqualTo(Grade.WRONG);
+            assertThat(findings.all().get(0).standing()).isEqualTo(Standing.WRONG);
             assertThat(String.join("\n", findings.explanations())).contains("Step");
         }
         assertThat(folder.resolve("failures/tally-explored.ndjson")).isNotEmptyFile();

@@ -61,7 +61,7 @@ class AuditsTest {
         audits.add(new Tally.Provider(), 2, 1, 50, progress::add);
 
         List<String> reported = new ArrayList<>();
-        audits.run(cores, report -> reported.add(report.rows().stream().map(Audit.Row::what)
+        audits.run(cores, report -> reported.add(report.rows().stream().map(Row::what)
                 .filter(what -> what.contains("schedules") || what.equals("machine")).findFirst().orElseThrow()));
 
         assertThat(reported).containsExactly("60 simulated schedules", "machine", "2 simulated schedules");

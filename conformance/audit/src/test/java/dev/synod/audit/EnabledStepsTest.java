@@ -52,7 +52,7 @@ class EnabledStepsTest {
                 runs.size(), findings);
 
         assertThat(findings.explanations()).isEmpty();
-        assertThat(findings.all()).allMatch(finding -> finding.grade() == Grade.GOOD);
+        assertThat(findings.all()).allMatch(finding -> finding.standing() == Standing.GOOD);
         assertThat(findings.all().get(0).states()).isPositive();
     }
 
@@ -74,6 +74,6 @@ class EnabledStepsTest {
         Findings findings = progress(Algorithms.named(name), 1, false, failures);
 
         assertThat(findings.explanations()).isEmpty();
-        assertThat(findings.all()).singleElement().extracting(AuditRow::grade).isIn(Grade.GOOD, Grade.NOT_RUN);
+        assertThat(findings.all()).singleElement().extracting(Row::standing).isIn(Standing.GOOD, Standing.NOT_RUN);
     }
 }

@@ -47,7 +47,7 @@ class EveryConjunctTest {
 
         StepChecks.conjuncts(new Conjuncts(3, List.of("A: x (y)"), List.of("B: z"), List.of("C: stale")), true, findings);
 
-        assertThat(findings.all()).extracting(AuditRow::grade).containsExactly(Grade.WRONG, Grade.GOOD, Grade.NOT_RUN);
+        assertThat(findings.all()).extracting(Row::standing).containsExactly(Standing.WRONG, Standing.GOOD, Standing.NOT_RUN);
         assertThat(findings.all().get(2).verdict()).isEqualTo("NEITHER REACHED NOR EXPLAINED: B: z");
         assertThat(findings.explanations()).containsExactly("C: stale");
     }

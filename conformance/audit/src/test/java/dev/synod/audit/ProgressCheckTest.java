@@ -66,13 +66,13 @@ class ProgressCheckTest {
     void theStatedGoalIsRequiredThoughNoRunReachesIt(String algorithm, String action, String missing) {
         Findings findings = check(without(Algorithms.named(algorithm), action));
 
-        assertThat(findings.all()).extracting(AuditRow::grade).containsExactly(Grade.WRONG);
+        assertThat(findings.all()).extracting(Row::standing).containsExactly(Standing.WRONG);
         assertThat(findings.explanations()).first().asString().contains("no progress", missing, "synod step");
     }
 
     @Test
     void everyLearnerMustLearn() {
-        assertThat(check(new PaxosProvider()).all()).extracting(AuditRow::grade).containsExactly(Grade.GOOD);
+        assertThat(check(new PaxosProvider()).all()).extracting(Row::standing).containsExactly(Standing.GOOD);
         assertThat(check(without(new PaxosProvider(), "Ask")).explanations()).first().asString()
                 .contains("goal() is false");
     }
@@ -87,7 +87,7 @@ class ProgressCheckTest {
         };
 
         for (var provider : List.of(endless, Variant.over(endless, endless.network()))) {
-            assertThat(check(provider).all()).extracting(AuditRow::grade).containsExactly(Grade.NOT_RUN);
+            assertThat(check(provider).all()).extracting(Row::standing).containsExactly(Standing.NOT_RUN);
         }
     }
 
@@ -100,7 +100,7 @@ class ProgressCheckTest {
             }
         });
 
-        assertThat(findings.all()).extracting(AuditRow::grade).containsExactly(Grade.WRONG);
+        assertThat(findings.all()).extracting(Row::standing).containsExactly(Standing.WRONG);
         assertThat(findings.explanations()).first().asString().contains("done() is false");
     }
 
@@ -120,7 +120,7 @@ class ProgressCheckTest {
     void withoutAStatedGoalProgressIsNotChecked() {
         Findings findings = check(Algorithms.named("lamport-clock"));
 
-        assertThat(findings.all()).extracting(AuditRow::grade).containsExactly(Grade.NOT_RUN);
+        assertThat(findings.all()).extracting(Row::standing).containsExactly(Standing.NOT_RUN);
         assertThat(findings.totals().omissions()).containsExactly(Omission.UNSTATED_PROGRESS);
     }
 
@@ -176,7 +176,7 @@ class ProgressCheckTest {
     void everyPolicyMustSurviveAStopInTheMiddleOfARun() {
         Findings findings = check(new Loyal(Optional.of(Set.of())));
 
-        assertThat(findings.all()).extracting(AuditRow::grade).containsExactly(Grade.WRONG);
+        assertThat(findings.all()).extracting(Row::standing).containsExactly(Standing.WRONG);
         assertThat(findings.explanations()).singleElement().asString()
                 .contains("--policy elected").containsPattern("stops after step [1-9]");
         // A priest that is absent from the start is in no quorum, so that does not reveal the bug.
@@ -253,7 +253,7 @@ class ProgressCheckTest {
                     failures).run(1, false, findings);
         }
 
-        assertThat(findings.all()).singleElement().extracting(AuditRow::verdict).asString().startsWith(begins)
+        assertThat(findings.all()).singleElement().extracting(Row::verdict).asString().startsWith(begins)
                 .endsWith(ends == null ? "" : ends);
         assertThat(findings.totals().omissions().isEmpty()).isEqualTo(ends == null || !ends.startsWith("not checked"));
     }
@@ -265,9 +265,9 @@ class ProgressCheckTest {
         Findings misspelt = check(new Loyal(Optional.of(Set.of("elect"))));
 
         assertThat(declared.explanations()).isEmpty();
-        assertThat(silent.all()).extracting(AuditRow::grade).containsExactly(Grade.GOOD);
+        assertThat(silent.all()).extracting(Row::standing).containsExactly(Standing.GOOD);
         assertThat(silent.explanations()).singleElement().asString().startsWith("note: ").contains("livelocking()");
-        assertThat(misspelt.all()).extracting(AuditRow::grade).containsExactly(Grade.WRONG);
+        assertThat(misspelt.all()).extracting(Row::standing).containsExactly(Standing.WRONG);
     }
 
     @Test

@@ -66,7 +66,7 @@ class SearchCheckTest {
         new SearchCheck(mutant, SPECS, List.of(), failures, findings)
                 .testActions(List.of(Ensemble.of(mutant, 3, Map.of())), List.of(), false, 1);
 
-        assertThat(findings.all()).singleElement().extracting(AuditRow::grade).isEqualTo(Grade.WRONG);
+        assertThat(findings.all()).singleElement().extracting(Row::standing).isEqualTo(Standing.WRONG);
         assertThat(findings.explanations()).anyMatch(line -> line.contains("a search for varied inputs"));
     }
 
@@ -75,7 +75,7 @@ class SearchCheckTest {
         Findings findings = new Findings();
         new SearchCheck(Algorithms.named("raymond"), SPECS, List.of(), failures, findings).testActions(List.of(), List.of(), false, 1);
 
-        assertThat(findings.all()).singleElement().extracting(AuditRow::grade).isEqualTo(Grade.NOT_RUN);
+        assertThat(findings.all()).singleElement().extracting(Row::standing).isEqualTo(Standing.NOT_RUN);
     }
 
     private static AlgorithmProvider<?, ?> refusingLateTests() {
@@ -94,7 +94,7 @@ class SearchCheckTest {
             Findings findings = checked(algorithm);
 
             assertThat(findings.explanations()).isEmpty();
-            assertThat(findings.all()).hasSize(2).allMatch(finding -> finding.grade() == Grade.GOOD);
+            assertThat(findings.all()).hasSize(2).allMatch(finding -> finding.standing() == Standing.GOOD);
         }));
     }
 }

@@ -2,6 +2,7 @@ package dev.synod.cli;
 
 import dev.synod.audit.Audit;
 import dev.synod.audit.Audits;
+import dev.synod.audit.Standing;
 import dev.synod.check.CheckSettings;
 import dev.synod.check.WorkFiles;
 import dev.synod.check.inventory.Inventory;
@@ -101,7 +102,7 @@ final class AuditCommand implements Callable<Integer> {
         CheckSettings settings = CheckSettings.defaults(WorkFiles.defaultFolder(specs.folder(names))).withLibrary(library);
         Audit audit = new Audit(specs.folder(names), traces.folder(specs.folder(names)), settings, failures)
                 .explored(explore).extent(Audit.Extent.FULL);
-        List<Audit.Standing> standings = new ArrayList<>();
+        List<Standing> standings = new ArrayList<>();
         List<String> specifications = new ArrayList<>(audit.withoutMachine());
         requireKnown(specifications);
         List<String> machines = new ArrayList<>(names);
@@ -125,7 +126,7 @@ final class AuditCommand implements Callable<Integer> {
         specifications.forEach(audits::add);
         json.result().put("seed", seed).putArray("algorithms");
         audits.run(settings.cores(), report -> standings.add(tell(out, report)));
-        if (!standings.contains(Audit.Standing.WRONG)) {
+        if (!standings.contains(Standing.WRONG)) {
             audit.omissions().ifPresent(out::println);
             if (names.isEmpty()) {
                 List<Path> unaudited = audit.unauditedConfigurations();
@@ -135,8 +136,8 @@ final class AuditCommand implements Callable<Integer> {
             }
             out.flush();
         }
-        return json.finish((standings.contains(Audit.Standing.WRONG) ? ExitCode.WRONG
-                : standings.contains(Audit.Standing.UNDECIDED) || standings.isEmpty() ? ExitCode.UNDECIDED
+        return json.finish((standings.contains(Standing.WRONG) ? ExitCode.WRONG
+                : standings.contains(Standing.UNDECIDED) || standings.isEmpty() ? ExitCode.UNDECIDED
                 : ExitCode.AS_EXPECTED).status());
     }
 
@@ -185,7 +186,7 @@ final class AuditCommand implements Callable<Integer> {
         return good ? ExitCode.AS_EXPECTED : ExitCode.WRONG;
     }
 
-    private Audit.Standing tell(PrintWriter out, Audit.Report report) {
+    private Standing tell(PrintWriter out, Audit.Report report) {
         json.result().withArray("algorithms").add(ResultJson.of(report));
         report.stories().forEach(out::println);
         Audit.table(report).forEach(out::println);

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.audit.Audit;
+import dev.synod.audit.Row;
+import dev.synod.audit.Standing;
 import dev.synod.cluster.processes.ClusterResult;
 import dev.synod.explore.TraceRecording;
 import dev.synod.kv.StoreTrial;
@@ -23,7 +25,7 @@ final class ResultJson {
     static ObjectNode of(Audit.Report report) {
         ObjectNode node = object().put("algorithm", report.algorithm()).put("verdict", verdict(report.standing()));
         ArrayNode checks = node.putArray("checks");
-        for (Audit.Row row : report.rows()) {
+        for (Row row : report.rows()) {
             checks.addObject().put("name", row.what()).put("verdict", verdict(row.standing())).put("message", row.verdict())
                     .put("states", row.states()).put("events", row.events());
         }
@@ -76,7 +78,7 @@ final class ResultJson {
                 .put("changed", trace.changed());
     }
 
-    private static String verdict(Audit.Standing standing) {
+    private static String verdict(Standing standing) {
         return switch (standing) {
             case GOOD -> "ok";
             case WRONG -> "failed";

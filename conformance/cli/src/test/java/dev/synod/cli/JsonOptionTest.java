@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.audit.Audit;
+import dev.synod.audit.Row;
+import dev.synod.audit.Standing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,8 +65,8 @@ class JsonOptionTest {
 
     @Test
     void anAuditHasTheWorstVerdictOfItsChecks() {
-        List<Audit.Row> rows = Stream.of(Audit.Standing.GOOD, Audit.Standing.UNDECIDED, Audit.Standing.NOT_RUN)
-                .map(standing -> new Audit.Row("model", "text", standing, 12L, null, null, null)).toList();
+        List<Row> rows = Stream.of(Standing.GOOD, Standing.UNDECIDED, Standing.NOT_RUN)
+                .map(standing -> new Row("model", "text", standing, 12L, null, null, null)).toList();
 
         assertThat(ResultJson.of(new Audit.Report("lock", rows, List.of())).findValuesAsText("verdict"))
                 .containsExactly("unknown", "ok", "unknown", "skipped");

@@ -3,6 +3,7 @@ package dev.synod.maven;
 import dev.synod.audit.Audit;
 import dev.synod.audit.Audits;
 import dev.synod.audit.Costs;
+import dev.synod.audit.Standing;
 import dev.synod.check.CheckSettings;
 import dev.synod.check.RunOptions;
 import dev.synod.check.inventory.Inventory;
@@ -302,7 +303,7 @@ public final class AuditMojo extends AbstractMojo {
             throw new MojoExecutionException("interrupted");
         }
         tellCosts(progress);
-        List<Audit.Report> failed = reports.stream().filter(report -> report.standing() != Audit.Standing.GOOD).toList();
+        List<Audit.Report> failed = reports.stream().filter(report -> report.standing() != Standing.GOOD).toList();
         for (Audit.Report report : failed) {
             report.stories().forEach(getLog()::error);
             Audit.table(report).forEach(progress);
@@ -338,7 +339,7 @@ public final class AuditMojo extends AbstractMojo {
         try {
             Path tables = OutputFile.writeString(work.toPath().resolve("audit.txt").normalize(), reports.stream()
                     .map(report -> String.join("\n", Audit.table(report)) + "\n").collect(Collectors.joining("\n")));
-            if (reports.stream().noneMatch(report -> report.standing() == Audit.Standing.WRONG)) {
+            if (reports.stream().noneMatch(report -> report.standing() == Standing.WRONG)) {
                 audit.omissions().ifPresent(omissions -> AuditSummary.wrapped("", omissions, 2).forEach(getLog()::info));
             }
             getLog().info("Details: " + Words.path(tables));
@@ -351,7 +352,7 @@ public final class AuditMojo extends AbstractMojo {
 
     /** A failure gets one line for now. Its explanation follows all other output, where the reader looks first. */
     private void log(Audit audit, Audit.Report report) {
-        boolean good = report.standing() == Audit.Standing.GOOD;
+        boolean good = report.standing() == Standing.GOOD;
         if (good) {
             report.stories().forEach(getLog()::warn);
         }

@@ -1,6 +1,8 @@
 package dev.synod.maven;
 
 import dev.synod.audit.Audit;
+import dev.synod.audit.Row;
+import dev.synod.audit.Standing;
 import dev.synod.spec.text.Words;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,12 +41,12 @@ final class AuditSummary {
     /** Returns the build's last message. It lists some checks that did not pass, and first the cause, at which an audit stops. */
     static String failures(List<Audit.Report> failed) {
         StringBuilder text = new StringBuilder(String.join(", ", failed.stream().map(Audit.Report::algorithm).toList()));
-        boolean anyWrong = failed.stream().anyMatch(report -> report.standing() == Audit.Standing.WRONG);
+        boolean anyWrong = failed.stream().anyMatch(report -> report.standing() == Standing.WRONG);
         text.append(anyWrong ? ": checks failed; see above for what went wrong.\n" : ": result unknown; see above for the reason.\n");
         for (Audit.Report report : failed) {
-            List<Audit.Row> rows = new ArrayList<>(report.rows());
+            List<Row> rows = new ArrayList<>(report.rows());
             Collections.reverse(rows);
-            rows.stream().filter(row -> row.standing() == Audit.Standing.WRONG || row.standing() == Audit.Standing.UNDECIDED)
+            rows.stream().filter(row -> row.standing() == Standing.WRONG || row.standing() == Standing.UNDECIDED)
                     .limit(MOST_FAILURES)
                     .forEach(row -> text.append("  " + report.algorithm() + ", " + row.what() + ": " + row.verdict() + "\n"));
         }
@@ -62,7 +64,7 @@ final class AuditSummary {
     }
 
     static String total(Audit audit, List<Audit.Report> reports) {
-        long good = reports.stream().filter(report -> report.standing() == Audit.Standing.GOOD).count();
+        long good = reports.stream().filter(report -> report.standing() == Standing.GOOD).count();
         return good + " of " + Words.of(reports.size(), "specification") + " ok: " + audit.figures();
     }
 }

@@ -3,21 +3,22 @@ package dev.synod.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.audit.Audit;
-import dev.synod.audit.Audit.Standing;
+import dev.synod.audit.Row;
+import dev.synod.audit.Standing;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The last message of a failed audit, which is often all that is read of a build's log. */
 class AuditSummaryTest {
-    private static final Audit.Row RECORDING = row("trace old.ndjson", "out of date", Standing.UNDECIDED);
-    private static final Audit.Row COUNT = row("model A", "FAILED: distinctStates is pinned at 4", Standing.WRONG);
-    private static final Audit.Row CAUSE = row("model B", "FAILED: violates Agreement", Standing.WRONG);
+    private static final Row RECORDING = row("trace old.ndjson", "out of date", Standing.UNDECIDED);
+    private static final Row COUNT = row("model A", "FAILED: distinctStates is pinned at 4", Standing.WRONG);
+    private static final Row CAUSE = row("model B", "FAILED: violates Agreement", Standing.WRONG);
 
-    private static Audit.Row row(String what, String verdict, Standing standing) {
-        return new Audit.Row(what, verdict, standing, null, null, null, null);
+    private static Row row(String what, String verdict, Standing standing) {
+        return new Row(what, verdict, standing, null, null, null, null);
     }
 
-    private static String message(Audit.Row... rows) {
+    private static String message(Row... rows) {
         return AuditSummary.failures(List.of(new Audit.Report("paxos", List.of(rows), List.of())));
     }
 

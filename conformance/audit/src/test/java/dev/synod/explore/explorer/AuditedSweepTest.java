@@ -3,6 +3,7 @@ package dev.synod.explore.explorer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.audit.Audit;
+import dev.synod.audit.Row;
 import dev.synod.check.CheckListener;
 import dev.synod.check.CheckSettings;
 import dev.synod.replay.source.SpecFolders;
@@ -50,10 +51,10 @@ class AuditedSweepTest {
         AlgorithmProvider<?, ?> wrong = Spread.wrongOn(Graphs.connected(4).get(3));
         assertThat(explorer(wrong, "Graph").tlc(false).run().outcome()).isEqualTo(Exploration.Outcome.DIFFERENT);
         // Some of many schedules have that graph too, and are rejected for the unsent rumour before the explorer runs.
-        assertThat(audit.run(wrong, 200, 1, 100, new CheckListener() {}, line -> { }).rows()).extracting(Audit.Row::verdict)
+        assertThat(audit.run(wrong, 200, 1, 100, new CheckListener() {}, line -> { }).rows()).extracting(Row::verdict)
                 .anyMatch(verdict -> verdict.matches("FAILED: \\d+ left the specification"));
         // One schedule misses that graph, but the comparison of steps does not.
-        assertThat(audit.run(wrong, 1, 1, 100, new CheckListener() {}, line -> { }).rows()).extracting(Audit.Row::verdict)
+        assertThat(audit.run(wrong, 1, 1, 100, new CheckListener() {}, line -> { }).rows()).extracting(Row::verdict)
                 .contains("FAILED: code and specification differ");
     }
 
