@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.replay.BoundedSpec;
 import dev.synod.replay.Replayer;
-import dev.synod.replay.SpecStepper;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.TraceRule;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecFolders;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.Ensemble;
@@ -168,7 +168,7 @@ class EitherEvaluatorTest {
         SplittableRandom random = new SplittableRandom(SEED);
         List<Walk> walks = new ArrayList<>();
         try (BoundedSpec spec = new BoundedSpec(SPECS.module(algorithm.spec()), List.of(), header, bounds)) {
-            SpecStepper stepper = spec.stepper();
+            Stepper stepper = spec.stepper();
             List<int[]> initial = stepper.initial().stream().filter(stepper::inModel).toList();
             for (int i = 0; i < WALKS; i++) {
                 List<int[]> states = new ArrayList<>(List.of(initial.get(random.nextInt(initial.size()))));
@@ -188,7 +188,7 @@ class EitherEvaluatorTest {
         return walks;
     }
 
-    private static List<int[]> next(SpecStepper stepper, int[] state) {
+    private static List<int[]> next(Stepper stepper, int[] state) {
         List<int[]> next = new ArrayList<>();
         stepper.successors(state, next::add);
         next.removeIf(n -> !stepper.inModel(n));
@@ -196,12 +196,12 @@ class EitherEvaluatorTest {
     }
 
     /** @param end where the last step leads, as the trace has it */
-    private static byte[] trace(TraceHeader header, SpecStepper stepper, List<int[]> states, int[] end) {
+    private static byte[] trace(TraceHeader header, Stepper stepper, List<int[]> states, int[] end) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         TraceWriter writer = new TraceWriter(out, header.withoutMessages().withSelf(null).withObserved(List.of())
                 .withShared(stepper.variables()).withInitial(values(stepper, states.get(0))));
         for (int i = 1; i < states.size(); i++) {
-            SpecStepper.Taken taken = stepper.taken(states.get(i - 1), states.get(i)).orElseThrow();
+            Stepper.Taken taken = stepper.taken(states.get(i - 1), states.get(i)).orElseThrow();
             writer.write(new TraceEvent(i, "model", null, taken.action(), taken.arguments(),
                     values(stepper, i == states.size() - 1 ? end : states.get(i))));
         }
@@ -209,7 +209,7 @@ class EitherEvaluatorTest {
         return out.toByteArray();
     }
 
-    private static Map<String, Value> values(SpecStepper stepper, int[] state) {
+    private static Map<String, Value> values(Stepper stepper, int[] state) {
         Map<String, Value> values = new LinkedHashMap<>();
         for (int i = 0; i < stepper.variables().size(); i++) {
             values.put(stepper.variables().get(i), stepper.value(state[i]));

@@ -9,6 +9,7 @@ import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecSource;
 import dev.synod.replay.specification.LoadRequests;
 import dev.synod.replay.specification.LoadedSpecification;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.trace.TraceHeader;
 import java.io.Closeable;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import java.util.Set;
 
 /** A specification with the constants of a header and a model's bounds, loaded to be explored. */
 public final class BoundedSpec implements Closeable {
-    private final SpecStepper stepper;
+    private final Stepper stepper;
 
     /**
      * Loads a specification.
@@ -52,7 +53,7 @@ public final class BoundedSpec implements Closeable {
     }
 
     /** Takes steps; may be used by several threads. */
-    public SpecStepper stepper() {
+    public Stepper stepper() {
         return stepper;
     }
 

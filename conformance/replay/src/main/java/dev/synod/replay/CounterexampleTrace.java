@@ -1,7 +1,7 @@
 package dev.synod.replay;
 
-import dev.synod.replay.SpecStepper.Taken;
 import dev.synod.replay.source.PrintedValues;
+import dev.synod.replay.stepping.Stepper.Taken;
 import dev.synod.spec.config.TlaValue;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;

@@ -2,7 +2,6 @@ package dev.synod.replay;
 
 import dev.synod.evaluate.Evaluator;
 import dev.synod.evaluate.Undetermined;
-import dev.synod.replay.SpecStepper.Taken;
 import dev.synod.replay.source.Library;
 import dev.synod.replay.source.PrintedValues;
 import dev.synod.replay.source.PropertyChoice;
@@ -11,6 +10,8 @@ import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecSource;
 import dev.synod.replay.specification.LoadedSpecification;
+import dev.synod.replay.stepping.Stepper;
+import dev.synod.replay.stepping.Stepper.Taken;
 import dev.synod.spec.Operator;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Specification;
@@ -286,10 +287,10 @@ public record ModuleTour(Path module, Path configuration, Specification spec, Tr
 
     /** Looks for the nearest step of an action that was not taken yet, again and again. */
     private static final class Search {
-        private final SpecStepper stepper;
+        private final Stepper stepper;
         private final LoadedSpecification specification;
 
-        Search(SpecStepper stepper, LoadedSpecification specification) {
+        Search(Stepper stepper, LoadedSpecification specification) {
             this.specification = specification;
             this.stepper = stepper;
         }

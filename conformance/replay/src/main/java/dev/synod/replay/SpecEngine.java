@@ -18,6 +18,7 @@ import dev.synod.replay.specification.LoadedSpecification;
 import dev.synod.replay.specification.MappedNames;
 import dev.synod.replay.specification.SpecLoader;
 import dev.synod.replay.specification.VariantShapes;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.spec.analysis.ModuleComments;
 import dev.synod.spec.config.Configuration.Keyword;
 import dev.synod.spec.finding.Finding;
@@ -177,7 +178,7 @@ final class SpecEngine {
 
     /** Returns who judged the steps of the trace that was opened last. */
     StepCounts steps() {
-        return new StepCounts(specification.questions() - questionsBefore, 0, 0, Map.of());
+        return new StepCounts(specification.questions() - questionsBefore);
     }
 
     /**
@@ -311,9 +312,9 @@ final class SpecEngine {
      * @param header says which variables an event gives, as in a trace
      * @throws SpecException as {@link #open}
      */
-    SpecStepper stepper(TraceHeader header) {
+    Stepper stepper(TraceHeader header) {
         checkHeader(header);
-        return new EngineStepper(specification, header);
+        return new Stepper(specification, header);
     }
 
     /**

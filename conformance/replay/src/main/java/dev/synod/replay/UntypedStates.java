@@ -1,6 +1,8 @@
 package dev.synod.replay;
 
 import dev.synod.replay.source.PrintedValues;
+import dev.synod.replay.stepping.EventSteps;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.spec.config.TlaValue;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
@@ -23,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class UntypedStates extends ForwardingTrace {
-    private final SpecStepper stepper;
-    private final SpecStepper.Event anyStep;
+    private final Stepper stepper;
+    private final EventSteps anyStep;
     private final TraceHeader header;
     private int @Nullable [] state;
 

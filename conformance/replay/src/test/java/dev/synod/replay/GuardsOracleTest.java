@@ -6,6 +6,7 @@ import dev.synod.replay.convert.LoggedTrace;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecBounds;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.process.SharedMachines;
@@ -149,7 +150,7 @@ class GuardsOracleTest {
         return replayer.replay(TraceReader.of(new ByteArrayInputStream(out.toByteArray()), "trace"));
     }
 
-    private static long stepped(SpecStepper stepper, LoggedTrace trace) {
+    private static long stepped(Stepper stepper, LoggedTrace trace) {
         List<int[]> states = stepper.initial();
         long explained = 0;
         for (TraceEvent event : trace.events()) {

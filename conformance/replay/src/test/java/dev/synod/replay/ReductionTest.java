@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.replay.report.TraceText;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.trace.TraceEnding;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
@@ -311,12 +312,12 @@ class ReductionTest {
     /** All behaviours of a specification, state by state; nothing is left out. */
     private static final class Behaviours {
         private static final int MOST = 400;
-        private final SpecStepper stepper;
+        private final Stepper stepper;
         private final List<String> hidden;
         private final List<String> ownerless;
         private final Map<List<Object>, Collection<int[]>> known = new HashMap<>();
 
-        Behaviours(SpecStepper stepper, List<String> hidden, List<String> ownerless) {
+        Behaviours(Stepper stepper, List<String> hidden, List<String> ownerless) {
             this.stepper = stepper;
             this.hidden = hidden;
             this.ownerless = ownerless;

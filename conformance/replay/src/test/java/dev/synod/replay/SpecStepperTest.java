@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.specification.ModelFiles;
+import dev.synod.replay.stepping.EventSteps;
+import dev.synod.replay.stepping.Stepper;
+import dev.synod.replay.stepping.StepsFrom;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.process.SharedMachines;
@@ -112,7 +116,7 @@ class SpecStepperTest {
         module = Files.writeString(folder.resolve("Roundabout.tla"), MODULE);
     }
 
-    private static List<int[]> reachable(SpecStepper stepper, long[] steps) {
+    private static List<int[]> reachable(Stepper stepper, long[] steps) {
         Set<List<Integer>> found = new HashSet<>();
         Deque<int[]> open = new ArrayDeque<>();
         List<int[]> all = new ArrayList<>();
@@ -139,7 +143,7 @@ class SpecStepperTest {
         return Arrays.stream(state).boxed().toList();
     }
 
-    private CheckResult.Success tlc(SpecModel model) throws IOException, InterruptedException {
+    private CheckResult.Success tlc(ModelFiles model) throws IOException, InterruptedException {
         Path root = Files.writeString(folder.resolve(model.name() + ".tla"), model.module());
         Path config = Files.writeString(folder.resolve(model.name() + ".cfg"), model.config());
         return (CheckResult.Success) MACHINES.run(
@@ -179,7 +183,7 @@ class SpecStepperTest {
         }
     }
 
-    private static Set<Map<String, String>> shown(SpecStepper stepper, int[] state) {
+    private static Set<Map<String, String>> shown(Stepper stepper, int[] state) {
         Set<Map<String, String>> shown = new HashSet<>();
         stepper.successors(state, next -> shown.add(stepper.show(next)));
         return shown;
@@ -188,7 +192,7 @@ class SpecStepperTest {
     @Test
     void anEventIsAStepWithItsActionArgumentsAndEffects() {
         try (BoundedSpec spec = new BoundedSpec(module, List.of(), HEADER, BOUNDS)) {
-            SpecStepper stepper = spec.stepper();
+            Stepper stepper = spec.stepper();
             int[] start = stepper.initial().get(0);
 
             assertThat(after(stepper, start, "Jump", "a", Map.of("n", "a", "k", 2L), Map.of("x", 2L)))
@@ -216,14 +220,14 @@ class SpecStepperTest {
         }
     }
 
-    private static List<int[]> after(SpecStepper stepper, int[] state, String action, String node,
+    private static List<int[]> after(Stepper stepper, int[] state, String action, String node,
             Map<String, Object> args, Map<String, Object> effects) {
         List<int[]> found = new ArrayList<>();
-        SpecStepper.Event event = stepper.event(new TraceEvent(1, node, null, action, values(args), values(effects)));
+        EventSteps event = stepper.event(new TraceEvent(1, node, null, action, values(args), values(effects)));
         event.from(state, found::add);
 
         List<List<Integer>> among = new ArrayList<>();
-        SpecStepper.AllSteps all = stepper.allSteps(state);
+        StepsFrom all = stepper.allSteps(state);
         event.among(all, index -> among.add(list(all.after(index))));
         assertThat(among).as("the event among all steps").isEqualTo(found.stream().map(SpecStepperTest::list).toList());
         return found;
@@ -343,7 +347,7 @@ class SpecStepperTest {
                 """.formatted(guards));
         try (BoundedSpec spec = new BoundedSpec(module, List.of(), TraceHeader.of("Undefined").withShared(List.of("open", "count", "log")),
                 SpecBounds.NONE)) {
-            SpecStepper stepper = spec.stepper();
+            Stepper stepper = spec.stepper();
             int[] first = stepper.initial().get(0);
             int[] other = first.clone();
             other[stepper.variables().indexOf("open")] = stepper.number(new Value.Bool(true));
@@ -375,7 +379,7 @@ class SpecStepperTest {
     void anEventOfAnActionThatIsSpentIsNoStep() {
         SpecBounds once = new SpecBounds(BOUNDS.sets(), List.of(), Map.of("Jump", 1), null, List.of());
         try (BoundedSpec spec = new BoundedSpec(module, List.of(), HEADER, once)) {
-            SpecStepper stepper = spec.stepper();
+            Stepper stepper = spec.stepper();
             int[] start = stepper.initial().get(0);
             int[] jumped = after(stepper, start, "Jump", "a", Map.of("n", "a", "k", 1L), Map.of("x", 1L)).get(0);
             TraceEvent again = new TraceEvent(1, "a", null, "Jump", values(Map.of("n", "a", "k", 2L)),

@@ -5,14 +5,13 @@ import dev.synod.check.CheckedModels;
 import dev.synod.check.diagnostic.ModelDiagnostic;
 import dev.synod.replay.BoundedSpec;
 import dev.synod.replay.CounterexampleTrace;
-import dev.synod.replay.EngineStepper;
 import dev.synod.replay.Replayer;
-import dev.synod.replay.SpecStepper;
-import dev.synod.replay.SpecStepper.Taken;
 import dev.synod.replay.source.PrintedValues;
 import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.stepping.Stepper;
+import dev.synod.replay.stepping.Stepper.Taken;
 import dev.synod.spec.config.Configuration;
 import dev.synod.spec.config.TlaValue;
 import dev.synod.spec.manifest.Model;
@@ -66,7 +65,7 @@ public final class StepNames implements Closeable {
             SpecConfiguration configuration = configuration(model);
             TraceHeader header = configuration.applied(header(model));
             BoundedSpec specification = BoundedSpec.configured(model.module(), library, header, SpecBounds.NONE, configuration);
-            EngineStepper stepper = (EngineStepper) specification.stepper();
+            Stepper stepper = specification.stepper();
             int[] before = null;
             for (Map<String, TlaValue> state : states) {
                 int[] now = numbers(stepper, state);
@@ -108,7 +107,7 @@ public final class StepNames implements Closeable {
         return Replayer.ofModule(model.module()).withLibrary(library).withConfiguration(configuration(model));
     }
 
-    private static Optional<Located> taken(EngineStepper stepper, int[] from, int[] to) {
+    private static Optional<Located> taken(Stepper stepper, int[] from, int[] to) {
         try {
             Optional<Location> location = stepper.positionOfTaken(from, to).filter(at -> at.line() > 0)
                     .map(at -> new Location(at.module(), at.line(), at.writtenColumn(), at.endLine(), at.writtenEnd()));
@@ -121,7 +120,7 @@ public final class StepNames implements Closeable {
     /**
      * Returns a printed state as the stepper has it; null if an ALIAS has changed what TLC prints, or a value is not written out.
      */
-    private static int[] numbers(SpecStepper stepper, Map<String, TlaValue> state) {
+    private static int[] numbers(Stepper stepper, Map<String, TlaValue> state) {
         List<String> variables = stepper.variables();
         int[] numbers = new int[variables.size()];
         for (int i = 0; i < numbers.length; i++) {

@@ -10,13 +10,13 @@ import dev.synod.engine.model.ModuleSource;
 import dev.synod.prove.induction.result.InductionResult;
 import dev.synod.replay.BoundedSpec;
 import dev.synod.replay.Replayer;
-import dev.synod.replay.SpecStepper;
 import dev.synod.replay.report.TraceText;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecFolders;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.text.UnsupportedByToolException;
 import dev.synod.trace.TraceHeader;
@@ -243,7 +243,7 @@ public final class SpecificationHost {
         AllowedModules.check(module, false);
         TraceHeader header = TraceHeader.of("").withConstants(configuration.constants());
         try (BoundedSpec spec = BoundedSpec.configured(module, List.of(), header, bounds(configuration), configuration)) {
-            SpecStepper stepper = spec.stepper();
+            Stepper stepper = spec.stepper();
             Map<IntBuffer, Integer> numbers = new LinkedHashMap<>();
             List<int[]> states = new ArrayList<>();
             stepper.initial().stream().filter(stepper::inModel).forEach(state -> add(state, numbers, states));
@@ -287,7 +287,7 @@ public final class SpecificationHost {
         });
     }
 
-    private static void write(DataOutputStream out, SpecStepper stepper, List<int[]> states, int initial, List<int[]> edges)
+    private static void write(DataOutputStream out, Stepper stepper, List<int[]> states, int initial, List<int[]> edges)
             throws IOException {
         List<String> variables = stepper.variables();
         for (int[] state : states) {
@@ -300,7 +300,7 @@ public final class SpecificationHost {
         out.writeInt(initial);
         out.writeInt(edges.size());
         for (int[] edge : edges) {
-            SpecStepper.Taken taken = stepper.taken(states.get(edge[0]), states.get(edge[1])).orElseThrow();
+            Stepper.Taken taken = stepper.taken(states.get(edge[0]), states.get(edge[1])).orElseThrow();
             out.writeInt(edge[0]);
             out.writeInt(edge[1]);
             Wire.text(out, taken.action());

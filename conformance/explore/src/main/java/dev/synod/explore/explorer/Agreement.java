@@ -2,10 +2,10 @@ package dev.synod.explore.explorer;
 
 import dev.synod.explore.translation.StateTranslation;
 import dev.synod.explore.translation.StateTranslation.Role;
-import dev.synod.replay.SpecStepper;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.stepping.NumberMap;
 import dev.synod.replay.stepping.StateMemo;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.network.Network;
 import dev.synod.spec.difference.Difference;
@@ -34,7 +34,7 @@ final class Agreement<S extends Record, M> {
     private static final PlainStructure STRUCTURE = new PlainStructure();
 
     private final Ensemble<S, M> ensemble;
-    private final SpecStepper stepper;
+    private final Stepper stepper;
     private final MachineSystem<S, M> system;
     private final StateTranslation translation;
     private final List<String> variables;
@@ -101,7 +101,7 @@ final class Agreement<S extends Record, M> {
      */
     private record Global(int place, ToIntFunction<int[]> part, Function<int[], Value> value, NumberMap numbers) {}
 
-    Agreement(MachineSystem<S, M> system, SpecStepper stepper) {
+    Agreement(MachineSystem<S, M> system, Stepper stepper) {
         this.system = system;
         this.ensemble = system.ensemble();
         this.stepper = stepper;

@@ -1,7 +1,7 @@
 package dev.synod.explore.explorer;
 
 import dev.synod.explore.explorer.MachineSystem.Move;
-import dev.synod.replay.SpecStepper;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.runtime.Consensus;
 import dev.synod.runtime.Consensus.Ballots;
 import dev.synod.runtime.Ensemble;
@@ -93,9 +93,13 @@ final class Configurations<S extends Record, M> {
     private final Map<Integer, Set<Event>> possible = new HashMap<>();
 
     /** @param forgets whether the network may lose what nobody wants */
-    Configurations(Ensemble<S, M> ensemble, SpecStepper stepper, List<String> without, Consensus<S, M> consensus, boolean forgets) {
+    Configurations(Ensemble<S, M> ensemble, Stepper stepper, List<String> without, Consensus<S, M> consensus, boolean forgets) {
+        this(ensemble, new MachineSystem<>(ensemble, stepper, without), consensus, forgets);
+    }
+
+    Configurations(Ensemble<S, M> ensemble, MachineSystem<S, M> system, Consensus<S, M> consensus, boolean forgets) {
         this.ensemble = ensemble;
-        this.system = new MachineSystem<>(ensemble, stepper, without);
+        this.system = system;
         this.consensus = consensus;
         this.ballots = consensus.ballots().orElse(null);
         this.forgets = forgets;

@@ -4,9 +4,9 @@ import dev.synod.explore.explorer.Exploration.Departure;
 import dev.synod.explore.explorer.Exploration.Difference;
 import dev.synod.explore.explorer.LoadedModel.Instance;
 import dev.synod.explore.explorer.TlcCount.TlcCounter;
-import dev.synod.replay.SpecModel;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecFolders;
+import dev.synod.replay.specification.ModelFiles;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Consensus;
 import dev.synod.runtime.Ensemble;
@@ -171,7 +171,7 @@ public final class Explorer {
     }
 
     /** Returns the model as TLC reads it, beside the specification. */
-    SpecModel forTlc() throws InterruptedException {
+    ModelFiles forTlc() throws InterruptedException {
         return load(loaded -> loaded.stepper().model());
     }
 

@@ -1,8 +1,8 @@
 package dev.synod.explore.explorer;
 
 import dev.synod.files.OutputFile;
-import dev.synod.replay.SpecModel;
 import dev.synod.replay.source.SpecFolders;
+import dev.synod.replay.specification.ModelFiles;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.spec.manifest.Manifest;
@@ -118,7 +118,7 @@ public final class ExplorerModel {
         Path file = manifest.file();
         Siblings.Explorer pinned = manifest.siblings().explorer().get();
         SpecFolders folders = new SpecFolders(List.of(specs.toAbsolutePath())).withLibrary(library);
-        SpecModel model = Explorer.of(algorithm, folders).sharing(loaded).forTlc();
+        ModelFiles model = Explorer.of(algorithm, folders).sharing(loaded).forTlc();
         Path folder = work.resolve(NAME).resolve(algorithm.name());
         Path module = folder.resolve(model.name() + ".tla");
         try {

@@ -4,9 +4,10 @@ import dev.synod.explore.explorer.Exploration.Outcome;
 import dev.synod.explore.explorer.InstanceVerdict.Disagreement;
 import dev.synod.explore.explorer.InstanceVerdict.Unexplained;
 import dev.synod.explore.explorer.MachineSystem.Move;
-import dev.synod.replay.SpecModel;
-import dev.synod.replay.SpecStepper;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.specification.ModelFiles;
+import dev.synod.replay.stepping.Stepper;
+import dev.synod.replay.stepping.StepsFrom;
 import dev.synod.runtime.FailedMachineException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class InstanceSearch<S extends Record, M> {
     private final InstanceStates<S, M> states;
     private final SearchSettings settings;
-    private final SpecStepper stepper;
+    private final Stepper stepper;
     private final MachineSystem<S, M> system;
     private final Agreement<S, M> agreement;
     private final StateTable specTable;
@@ -60,7 +61,7 @@ final class InstanceSearch<S extends Record, M> {
     }
 
     Exploration explore() throws InterruptedException {
-        SpecModel forTlc = settings.tlc() && !settings.model().isSweep() ? stepper.model() : null;
+        ModelFiles forTlc = settings.tlc() && !settings.model().isSweep() ? stepper.model() : null;
         int[] specLevel = initialStates();
         int[] systemLevel = initialSystems();
         List<int[]> specLevels = new ArrayList<>(List.of(specLevel));
@@ -184,7 +185,7 @@ final class InstanceSearch<S extends Record, M> {
      * @return the number of the state after each step, or -1 where it is out of the model
      */
     @SuppressWarnings("ReferenceEquality")
-    private int[] reached(int id, int[] state, SpecStepper.AllSteps steps, Numbers next) {
+    private int[] reached(int id, int[] state, StepsFrom steps, Numbers next) {
         int[] reached = new int[steps.size()];
         for (int i = 0; i < reached.length; i++) {
             int[] after = steps.after(i);
@@ -214,7 +215,7 @@ final class InstanceSearch<S extends Record, M> {
         private final int id;
         private final int[] state;
         private final int[] beside;
-        private final SpecStepper.AllSteps steps;
+        private final StepsFrom steps;
         private final int[] reached;
         private final Numbers next;
         private final List<Unexplained<S>> unexplained;

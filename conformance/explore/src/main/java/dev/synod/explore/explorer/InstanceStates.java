@@ -5,8 +5,8 @@ import dev.synod.explore.explorer.Exploration.Difference;
 import dev.synod.explore.explorer.Exploration.Refusal;
 import dev.synod.explore.explorer.LoadedModel.Instance;
 import dev.synod.explore.explorer.MachineSystem.Move;
-import dev.synod.replay.SpecStepper;
 import dev.synod.replay.source.SpecFolders;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.FailedMachineException;
 import dev.synod.trace.TraceHeader;
@@ -25,7 +25,7 @@ final class InstanceStates<S extends Record, M> {
     final LoadedModel<S, M> loaded;
     final SearchSettings settings;
     final TraceHeader header;
-    final SpecStepper stepper;
+    final Stepper stepper;
     final MachineSystem<S, M> system;
     final Agreement<S, M> agreement;
     final StateTable specTable;

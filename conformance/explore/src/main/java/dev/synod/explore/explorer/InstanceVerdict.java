@@ -6,10 +6,10 @@ import dev.synod.explore.explorer.Exploration.Impossible;
 import dev.synod.explore.explorer.Exploration.Outcome;
 import dev.synod.explore.explorer.Exploration.Refusal;
 import dev.synod.explore.explorer.MachineSystem.Move;
-import dev.synod.replay.SpecModel;
-import dev.synod.replay.SpecStepper;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.specification.ModelFiles;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.runtime.FailedMachineException;
 import dev.synod.trace.Value;
 import java.time.Duration;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class InstanceVerdict<S extends Record, M> {
     private final InstanceStates<S, M> states;
     private final SearchSettings settings;
-    private final SpecStepper stepper;
+    private final Stepper stepper;
     private final MachineSystem<S, M> system;
     private final StateTable specTable;
     private final StateTable systemTable;
@@ -136,7 +136,7 @@ final class InstanceVerdict<S extends Record, M> {
                 + one.unlike().variable());
     }
 
-    Exploration compared(@Nullable SpecModel forTlc) throws InterruptedException {
+    Exploration compared(@Nullable ModelFiles forTlc) throws InterruptedException {
         String within = cut ? " within " + settings.mostDepth() + " steps" : "";
         if (!cut && !settings.model().isSweep() && stepper.permutations() > 0) {
             orbits = OptionalLong.of(countOrbits(specLevels));

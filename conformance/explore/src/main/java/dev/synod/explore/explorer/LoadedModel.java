@@ -1,7 +1,7 @@
 package dev.synod.explore.explorer;
 
-import dev.synod.replay.SpecStepper;
 import dev.synod.replay.source.SpecBounds;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.simulation.ManualRun;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The machines of all instances of a model, with the specification that they share. */
 @NullMarked
-record LoadedModel<S extends Record, M>(SearchSettings settings, List<Instance<S, M>> instances, Path module, SpecStepper stepper) {
+record LoadedModel<S extends Record, M>(SearchSettings settings, List<Instance<S, M>> instances, Path module, Stepper stepper) {
     /** The machines of one instance of the model; of a model that is no sweep there is one. */
     record Instance<S extends Record, M>(SmallModel model, Ensemble<S, M> ensemble, TraceHeader header) {}
 

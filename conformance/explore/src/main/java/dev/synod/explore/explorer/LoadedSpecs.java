@@ -1,9 +1,9 @@
 package dev.synod.explore.explorer;
 
 import dev.synod.replay.BoundedSpec;
-import dev.synod.replay.SpecStepper;
 import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.trace.TraceHeader;
 import java.io.Closeable;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import java.util.Map;
  * <p>Its memory grows with what is explored, until it is closed. May be used by several threads.
  */
 public final class LoadedSpecs implements Closeable {
-    private final Map<Key, SpecStepper> loaded = new HashMap<>();
+    private final Map<Key, Stepper> loaded = new HashMap<>();
 
     /** Creates an empty cache. */
     public LoadedSpecs() {
@@ -32,7 +32,7 @@ public final class LoadedSpecs implements Closeable {
      * @param header the constants, and the variables that an event gives; where a run begins is not the specification's
      * @throws SpecException if it does not parse, or does not fit the constants or the bounds
      */
-    synchronized SpecStepper stepper(Path module, List<Path> library, TraceHeader header, SpecBounds bounds) {
+    synchronized Stepper stepper(Path module, List<Path> library, TraceHeader header, SpecBounds bounds) {
         TraceHeader own = header.withInitial(Map.of()).withSource(Map.of());
         return loaded.computeIfAbsent(new Key(module, library, own, bounds),
                 key -> new BoundedSpec(module, library, own, bounds).stepper());

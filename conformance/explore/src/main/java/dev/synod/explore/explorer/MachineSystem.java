@@ -3,9 +3,10 @@ package dev.synod.explore.explorer;
 import dev.synod.explore.explorer.NetworkStates.Effect;
 import dev.synod.explore.explorer.NetworkStates.Offer;
 import dev.synod.explore.explorer.NetworkStates.Offers;
-import dev.synod.replay.SpecStepper;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.stepping.EventSteps;
 import dev.synod.replay.stepping.StateMemo;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.MachineAction;
 import dev.synod.runtime.MachineAction.Transition;
@@ -20,15 +21,19 @@ import dev.synod.runtime.trace.ValueDecoder;
 import dev.synod.runtime.trace.VectorClock;
 import dev.synod.runtime.values.NodeId;
 import dev.synod.spec.text.UnusableInputException;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -44,7 +49,7 @@ final class MachineSystem<S extends Record, M> {
     private static final int MOST_CANDIDATES = 100_000;
 
     private final Ensemble<S, M> ensemble;
-    private final SpecStepper stepper;
+    private final Function<TraceEvent, EventSteps> stepsOf;
     private final Set<String> without;
     private final TraceSink encoder;
     private final VectorClock zero;
@@ -58,9 +63,15 @@ final class MachineSystem<S extends Record, M> {
     private final ConcurrentHashMap<Sending, Integer> sendings = new ConcurrentHashMap<>();
     private final Set<String> possible = ConcurrentHashMap.newKeySet();
 
-    MachineSystem(Ensemble<S, M> ensemble, SpecStepper stepper, List<String> without) {
+    MachineSystem(Ensemble<S, M> ensemble, Stepper stepper, List<String> without) {
+        this(ensemble, stepper::event, stepper::bounded, without);
+    }
+
+    /** Takes the two questions that it asks of a specification: {@link Stepper#event} and {@link Stepper#bounded}. */
+    MachineSystem(Ensemble<S, M> ensemble, Function<TraceEvent, EventSteps> stepsOf,
+            BiFunction<String, String, Optional<List<Value>>> bounds, List<String> without) {
         this.ensemble = ensemble;
-        this.stepper = stepper;
+        this.stepsOf = stepsOf;
         this.without = Set.copyOf(without);
         this.encoder = new TraceSink(ensemble, event -> { });
         this.zero = VectorClock.zero(ensemble.nodes());
@@ -70,7 +81,7 @@ final class MachineSystem<S extends Record, M> {
         for (MachineAction<S> action : ensemble.actions()) {
             for (Parameter parameter : action.parameters()) {
                 if (parameter.kind() == Parameter.Kind.CHOSEN) {
-                    stepper.bounded(action.name(), parameter.name()).ifPresent(set -> bounded.put(
+                    bounds.apply(action.name(), parameter.name()).ifPresent(set -> bounded.put(
                             action.name() + "." + parameter.name(),
                             set.stream().map(v -> argument(action, parameter, v)).toList()));
                 }
@@ -159,7 +170,7 @@ final class MachineSystem<S extends Record, M> {
      * @param event      the event of it, for the specification
      */
     record Move<S extends Record>(int node, S before, int after, List<Letter> received, List<Letter> sent, int effect,
-            Ways.Kind kind, Transition<S> transition, SpecStepper.Event event) {}
+            Ways.Kind kind, Transition<S> transition, EventSteps event) {}
 
     Ensemble<S, M> ensemble() {
         return ensemble;
@@ -373,7 +384,7 @@ final class MachineSystem<S extends Record, M> {
         StepEvent<S> event = new StepEvent<>(1, 0, ensemble.nodes().get(local.node), zero, transition, local.state);
         return new Move<>(local.node, local.state, local(local.node, transition.step().next()).number, taken, sent,
                 networks.effect(new Effect(local.node, taken, sent, kind == Ways.Kind.CRASH)), kind, transition,
-                stepper.event(encoder.encode(event)));
+                stepsOf.apply(encoder.encode(event)));
     }
 
     private Object argument(MachineAction<S> action, Parameter parameter, Value value) {

@@ -1,7 +1,7 @@
 package dev.synod.explore.explorer;
 
 import dev.synod.explore.explorer.LoadedModel.Instance;
-import dev.synod.replay.SpecStepper;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.MachineAction;
 import dev.synod.runtime.PlantedSend;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class PlantedSearch<S extends Record, M> {
     private final SearchSettings settings;
     private final List<Instance<S, M>> instances;
-    private final SpecStepper stepper;
+    private final Stepper stepper;
 
     PlantedSearch(LoadedModel<S, M> loaded) {
         settings = loaded.settings();

@@ -1,6 +1,6 @@
 package dev.synod.explore.explorer;
 
-import dev.synod.replay.SpecStepper;
+import dev.synod.replay.stepping.Stepper;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Possibility<S extends Record, M> {
     private final SearchSettings settings;
-    private final SpecStepper stepper;
+    private final Stepper stepper;
     private final MachineSystem<S, M> system;
     private final StateTable specTable;
     private final StateTable systemTable;

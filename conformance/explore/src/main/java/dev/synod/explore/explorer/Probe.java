@@ -2,7 +2,7 @@ package dev.synod.explore.explorer;
 
 import dev.synod.explore.explorer.MachineSystem.Move;
 import dev.synod.explore.explorer.MachineSystem.Sending;
-import dev.synod.replay.SpecStepper;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.FailedMachineException;
 import dev.synod.runtime.network.Letter;
@@ -29,7 +29,7 @@ import java.util.SplittableRandom;
  */
 final class Probe<S extends Record, M> {
 
-    private final SpecStepper stepper;
+    private final Stepper stepper;
     private final List<Run> runs;
     private final boolean everyStep;
     private final Map<String, Integer> taken = new HashMap<>();
@@ -57,7 +57,7 @@ final class Probe<S extends Record, M> {
      * @param ensembles the machines, or those of each instance of a sweep
      * @param everyStep whether every step of the specification must be a move of the machines
      */
-    Probe(List<Ensemble<S, M>> ensembles, SpecStepper stepper, SmallModel model, boolean everyStep) {
+    Probe(List<Ensemble<S, M>> ensembles, Stepper stepper, SmallModel model, boolean everyStep) {
         this.stepper = stepper;
         this.runs = ensembles.stream().map(ensemble -> new Run(ensemble, model)).toList();
         this.everyStep = everyStep;

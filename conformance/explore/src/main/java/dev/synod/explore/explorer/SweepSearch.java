@@ -3,8 +3,8 @@ package dev.synod.explore.explorer;
 import dev.synod.explore.explorer.Exploration.Outcome;
 import dev.synod.explore.explorer.Exploration.Refusal;
 import dev.synod.explore.explorer.LoadedModel.Instance;
-import dev.synod.replay.SpecStepper;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.spec.text.UnusableInputException;
 import java.nio.IntBuffer;
 import java.util.HashMap;
@@ -21,7 +21,7 @@ final class SweepSearch<S extends Record, M> {
     private final LoadedModel<S, M> loaded;
     private final SearchSettings settings;
     private final List<Instance<S, M>> instances;
-    private final SpecStepper stepper;
+    private final Stepper stepper;
     private final long start = System.nanoTime();
 
     SweepSearch(LoadedModel<S, M> loaded) {

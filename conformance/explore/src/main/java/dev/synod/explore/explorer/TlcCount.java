@@ -2,7 +2,7 @@ package dev.synod.explore.explorer;
 
 import dev.synod.files.OutputFile;
 import dev.synod.files.TemporaryFiles;
-import dev.synod.replay.SpecModel;
+import dev.synod.replay.specification.ModelFiles;
 import dev.synod.spec.source.Folders;
 import dev.synod.spec.source.SharedModules;
 import dev.synod.tlc.ModelRun;
@@ -32,10 +32,10 @@ final class TlcCount {
 
     /** Counts the states of a model, as {@link TlcCount#of} does. */
     interface TlcCounter {
-        Result count(SpecModel model, Path module, int workers, Duration limit, boolean brief) throws InterruptedException;
+        Result count(ModelFiles model, Path module, int workers, Duration limit, boolean brief) throws InterruptedException;
     }
 
-    static Result of(SpecModel model, Path module, List<Path> library, int workers, Duration limit, boolean brief)
+    static Result of(ModelFiles model, Path module, List<Path> library, int workers, Duration limit, boolean brief)
             throws InterruptedException {
         try {
             Path folder = TemporaryFiles.directory("synod-explore");

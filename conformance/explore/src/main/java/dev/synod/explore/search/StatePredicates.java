@@ -1,7 +1,7 @@
 package dev.synod.explore.search;
 
-import dev.synod.replay.SpecStepper;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.trace.ValueEncoder;
 import dev.synod.runtime.values.RecordShape;
@@ -27,7 +27,7 @@ public final class StatePredicates {
 
     private final Ensemble<?, ?> ensemble;
     private final List<String> predicates;
-    private final SpecStepper stepper;
+    private final Stepper stepper;
     private final List<String> variables;
     private final ValueEncoder encoder;
     private final List<Value> values = new ArrayList<>();
@@ -43,7 +43,7 @@ public final class StatePredicates {
     private boolean lastHolds;
 
     /** Takes a stepper that was loaded with the constants of the ensemble, and asked for these predicates. */
-    public StatePredicates(SpecStepper stepper, Ensemble<?, ?> ensemble, List<String> predicates) {
+    public StatePredicates(Stepper stepper, Ensemble<?, ?> ensemble, List<String> predicates) {
         this.ensemble = ensemble;
         this.predicates = predicates;
         this.stepper = stepper;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.explore.explorer.Configurations.Edge;
 import dev.synod.explore.explorer.ValenceSearch.Reached;
 import dev.synod.explore.explorer.Valences.Standing;
-import dev.synod.replay.SpecStepper;
 import dev.synod.runtime.Action;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Consensus;
@@ -19,7 +18,6 @@ import dev.synod.runtime.system.Options.Option;
 import dev.synod.runtime.system.SmallModel;
 import dev.synod.runtime.system.Topology;
 import dev.synod.runtime.values.NodeId;
-import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -132,14 +130,15 @@ class ImpossibilityTest {
     }
 
     /** No specification is asked: of what a machine does nothing has to be held to one here. */
-    private static final SpecStepper NONE = (SpecStepper) Proxy.newProxyInstance(SpecStepper.class.getClassLoader(),
-            new Class<?>[] {SpecStepper.class}, (proxy, method, arguments) -> null);
+    private static <S extends Record, M> MachineSystem<S, M> unspecified(Ensemble<S, M> ensemble) {
+        return new MachineSystem<>(ensemble, _ -> null, (_, _) -> Optional.empty(), List.of());
+    }
 
     private static List<Reached<Drawn.Member, Drawn.Message>> reached(Provider protocol) {
         List<Reached<Drawn.Member, Drawn.Message>> all = new ArrayList<>();
         for (String inputs : List.of("0,0,0", "0,0,1", "0,1,0", "0,1,1", "1,0,0", "1,0,1", "1,1,0", "1,1,1")) {
             Ensemble<Drawn.Member, Drawn.Message> ensemble = Ensemble.of(protocol, 3, Map.of("inputs", inputs));
-            Configurations<Drawn.Member, Drawn.Message> graph = new Configurations<>(ensemble, NONE, List.of(),
+            Configurations<Drawn.Member, Drawn.Message> graph = new Configurations<>(ensemble, unspecified(ensemble),
                     protocol.consensus(ensemble.nodes(), ensemble.options()).orElseThrow(), false);
             graph.visit(MOST, Long.MAX_VALUE);
             all.add(new Reached<>(inputs, null, graph));
@@ -248,8 +247,9 @@ class ImpossibilityTest {
     /** Turning round for ever is a run without end among bivalent configurations, but in it no wish arrives: it does not count. */
     @Test
     void aRunWithoutEndInWhichMessagesWaitForEverIsNotTaken() {
-        Configurations<Restless.Member, Restless.Message> graph = new Configurations<>(Ensemble.of(new RestlessProvider(), 3, Map.of()),
-                NONE, List.of(), states -> states.stream().map(Restless.Member::decision).filter(Objects::nonNull).collect(Collectors.toSet()),
+        Ensemble<Restless.Member, Restless.Message> ensemble = Ensemble.of(new RestlessProvider(), 3, Map.of());
+        Configurations<Restless.Member, Restless.Message> graph = new Configurations<>(ensemble, unspecified(ensemble),
+                states -> states.stream().map(Restless.Member::decision).filter(Objects::nonNull).collect(Collectors.toSet()),
                 false);
         graph.visit(MOST, Long.MAX_VALUE);
         BitSet unsettled = new BitSet();

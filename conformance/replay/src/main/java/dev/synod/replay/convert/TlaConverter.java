@@ -501,7 +501,7 @@ public final class TlaConverter {
                 Map.entry("args", event.args() == null ? TlaText.NOTHING : text.fields(event.args())),
                 Map.entry("state", text.fields(whole)),
                 Map.entry("changed", TlaText.record(changed))));
-        if (!logged.networks().isEmpty()) {
+        if (!header.networks().isEmpty()) {
             fields.add(Map.entry("sent", SendsText.sent(event, text)));
             fields.add(Map.entry("replaces", sends.replaces(event)));
             fields.add(Map.entry("loses", SendsText.truth(sends.loses(event))));

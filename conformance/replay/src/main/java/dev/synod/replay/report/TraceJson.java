@@ -55,8 +55,7 @@ public final class TraceJson {
         node.set("skipped", skipped(result.skipped()));
         node.putArray("judges").add("tlc");
         if (result.steps() != null) {
-            node.putObject("steps").put("compiled", result.steps().compiled()).put("tlc", result.steps().tlc())
-                    .put("compared", result.steps().compared());
+            node.putObject("steps").put("compiled", result.steps().compiled()).put("tlc", 0).put("compared", 0);
         }
         if (result.second() != null) {
             node.withArray("judges").add("synod");

@@ -43,7 +43,6 @@
  *
  * <p>The packages of trace validation, each of which knows only those before it: {@code values}, {@code specification}, {@code analysis},
  * {@code messages}, {@code search}, {@code explanation}, {@code stepping}. None knows {@code dev.synod.replay}, where
- * {@code SpecEngine},
- * {@code ReplaySession} and {@code EngineStepper} adapt them to the public interfaces.
+ * {@code SpecEngine} and {@code ReplaySession} adapt them to the public interfaces.
  */
 package dev.synod.replay.search;

@@ -17,7 +17,7 @@ import java.util.Map;
  *                   the model, and nothing is reached from it; null if there is none
  * @param symmetry   constants, sets of strings, whose elements the model claims to be interchangeable, as TLC's
  *                   {@code SYMMETRY}
- * @param asked      state predicates in TLA+ that bound nothing: {@code SpecStepper.holds} tells in which states each is true
+ * @param asked      state predicates in TLA+ that bound nothing: {@code Stepper.holds} tells in which states each is true
  */
 public record SpecBounds(Map<String, String> sets, List<String> without, Map<String, Integer> atMost,
         String constraint, List<String> symmetry, List<String> asked) {

@@ -7,7 +7,10 @@ import org.jspecify.annotations.NullMarked;
 /** The steps that one event may be. */
 @NullMarked
 public interface EventSteps {
-    /** Reports the state after each such step from a state. */
+    /**
+     * Reports all states to which the event can lead: by a disjunct of the next-state relation that has its name and arguments, with
+     * the values that it gives, while the other variables that the trace logs stay as they are. A state may come more than once.
+     */
     void from(int[] state, Consumer<int[]> found);
 
     /** Reports the index of each such step among all steps from a state. */

@@ -17,26 +17,33 @@ import dev.synod.replay.stepping.ActionReads.Slot;
 import dev.synod.replay.stepping.ActionTree.Branch;
 import dev.synod.replay.values.Encoding;
 import dev.synod.spec.Builtin;
+import dev.synod.spec.finding.Finding;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Position;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Computes a specification's steps between states that are arrays of value numbers. Each disjunct is an {@link ActionTree}.
- * The public {@code SpecStepper} describes the methods.
+ * Computes steps of a specification from any of its states. Each disjunct is an {@link ActionTree}.
+ *
+ * <p>A state is an array with one number for each variable, which stands for the variable's value: two states are equal
+ * if and only if their arrays are. The numbers mean nothing outside of this stepper. Nobody writes to such an array.
+ *
+ * <p>Each part of an action is evaluated once for each choice of values of the variables that it speaks of; what an
+ * action leaves {@code UNCHANGED} is handed on. May be used by several threads at once.
  */
-public class Stepper {
+public final class Stepper {
     private final LoadedSpecification specification;
     private final NumberedStates states;
     private final List<Variable> variables;
@@ -47,6 +54,7 @@ public class Stepper {
     /** Which states are in the model, by the variables that its constraint mentions; null where there is none. */
     private final StateMemo<Boolean> inModel;
     private final List<Predicate> asked;
+    private final List<String> warnings;
 
     public Stepper(LoadedSpecification specification, TraceHeader header) {
         this.specification = specification;
@@ -59,12 +67,24 @@ public class Stepper {
         inModel = specification.bounds().constraint() == null ? null
                 : new StateMemo<>(specification.dependencies().of(constraint).stream().toArray());
         asked = IntStream.range(0, specification.bounds().asked().size()).mapToObj(Predicate::new).toList();
+        warnings = Finding.texts(specification.notes());
     }
 
+    /** Returns the warnings of loading the specification. */
+    public List<String> warnings() {
+        return warnings;
+    }
+
+    /** Returns the variables in the order of their declaration, which is also the order of the first numbers of a state. */
     public List<String> variables() {
         return variables.stream().map(v -> v.name()).toList();
     }
 
+    /**
+     * Returns the number of a value. States hold such numbers instead of values, and equal values have equal numbers.
+     *
+     * @throws SpecException if the specification cannot hold such a value
+     */
     public int number(dev.synod.trace.Value value) {
         // The decoder is for one thread, and the events use it too.
         synchronized (events) {
@@ -72,35 +92,69 @@ public class Stepper {
         }
     }
 
+    /** Returns the value with a given number, as a trace has it. */
     public dev.synod.trace.Value value(int number) {
         return new Encoding(specification.values()).of(states.table.value(number));
     }
 
+    /** Returns the value of each variable of a state, as a trace has it. */
+    public Map<String, dev.synod.trace.Value> values(int[] state) {
+        Map<String, dev.synod.trace.Value> values = new LinkedHashMap<>();
+        for (int i = 0; i < variables.size(); i++) {
+            values.put(variables.get(i).name(), value(state[i]));
+        }
+        return values;
+    }
+
+    /** Returns the value with a given number in TLA+ notation. */
     public String shown(int number) {
         return ValueText.brief(states.table.value(number));
     }
 
+    /** Returns the length of a state: a number for each variable, and a count for each action whose steps the model limits. */
     public int width() {
         return states.width();
     }
 
-    public ModelFiles modelFiles() {
+    /**
+     * Returns the model as a module for TLC.
+     *
+     * @throws SpecException if there is no way to write it
+     */
+    public ModelFiles model() {
         return states.budget.model(specification.model());
     }
 
+    /** Returns the initial states, also those in which the model's constraint is false. */
     public List<int[]> initial() {
         return specification.initial().stream().map(states::numbers).toList();
     }
 
+    /**
+     * Returns the initial states that agree with a trace's header.
+     *
+     * @throws SpecException if the header gives a value that the specification cannot have
+     */
     public List<int[]> initial(TraceHeader header) {
         return new InitialStates(specification, header).states().stream().map(states::numbers).toList();
     }
 
+    /**
+     * Returns whether the model's constraint is true in a state. One in which it is false is no state of the model.
+     *
+     * @throws SpecException if the constraint cannot be evaluated
+     */
     public boolean inModel(int[] numbers) {
         return inModel == null || inModel.get(numbers, state ->
                 NumberedStates.guarded("the constraint", () -> states.holds(constraint, specification.top(), states.state(state))));
     }
 
+    /**
+     * Returns whether one of the predicates that the model's bounds ask for is true in a state.
+     *
+     * @param predicate its place among them, from 0
+     * @throws SpecException if it cannot be evaluated
+     */
     public boolean holds(int predicate, int[] state) {
         return asked.get(predicate).holds(state);
     }
@@ -128,6 +182,7 @@ public class Stepper {
         }
     }
 
+    /** Returns the value of each variable of a state in TLA+ notation. */
     public Map<String, String> show(int[] state) {
         Map<String, String> shown = new LinkedHashMap<>();
         for (int i = 0; i < variables.size(); i++) {
@@ -139,17 +194,28 @@ public class Stepper {
         return shown;
     }
 
+    /**
+     * Returns all successors of a state, also those in which the model's constraint is false; a state may occur more than once.
+     *
+     * @throws SpecException if an action cannot be evaluated, or ranges over a set that cannot be enumerated
+     */
     public void successors(int[] state, Consumer<int[]> found) {
-        StepsFrom all = stepsFrom(state);
+        StepsFrom all = allSteps(state);
         for (int i = 0; i < all.size(); i++) {
             found.accept(all.after(i));
         }
     }
 
-    public StepsFrom stepsFrom(int[] state) {
+    /**
+     * Returns all steps from a state at once, so that events can be looked for among them.
+     *
+     * @throws SpecException as {@link #successors} does
+     */
+    public StepsFrom allSteps(int[] state) {
         return new StepsFrom(disjuncts, state);
     }
 
+    /** Returns a state to which an action leads that is none of these, and that is not the same; empty if there is none. */
     public Optional<int[]> beside(Set<String> actions, int[] state) {
         for (ActionTree disjunct : disjuncts) {
             if (!actions.contains(disjunct.name()) && !actions.contains(disjunct.plan.disjunct().innermost()) && !disjunct.spent(state)) {
@@ -163,6 +229,7 @@ public class Stepper {
         return Optional.empty();
     }
 
+    /** Returns the action, with its arguments, that leads from one state to the other; the first if there are several. */
     public Optional<String> step(int[] from, int[] to) {
         return leaf(from, to).map(leaf -> {
             List<String> args = new ArrayList<>();
@@ -171,8 +238,28 @@ public class Stepper {
         });
     }
 
-    /** Describes a step from one state to the other, given its action and its finite arguments. */
-    public <T> Optional<T> taken(int[] from, int[] to, BiFunction<String, Map<String, dev.synod.trace.Value>, T> described) {
+    /**
+     * An action that leads from one state to another.
+     *
+     * @param action    its name
+     * @param arguments what its parameters are, by name
+     */
+    public record Taken(String action, Map<String, dev.synod.trace.Value> arguments) {
+        /** Copies the arguments; keeps their order. */
+        public Taken {
+            arguments = Collections.unmodifiableMap(new LinkedHashMap<>(arguments));
+        }
+
+        @Override
+        public String toString() {
+            return action + (arguments.isEmpty() ? "" : arguments.entrySet().stream()
+                    .map(argument -> argument.getKey() + " = " + argument.getValue())
+                    .collect(Collectors.joining(", ", "(", ")")));
+        }
+    }
+
+    /** Returns the action as a trace has it, without arguments that cannot be written because they are infinite. */
+    public Optional<Taken> taken(int[] from, int[] to) {
         return leaf(from, to).map(leaf -> {
             Encoding encoding = new Encoding(specification.values());
             Map<String, dev.synod.trace.Value> args = new LinkedHashMap<>();
@@ -183,7 +270,7 @@ public class Stepper {
                     // It is infinite.
                 }
             });
-            return described.apply(leaf.tree().name(), args);
+            return new Taken(leaf.tree().name(), args);
         });
     }
 
@@ -198,14 +285,25 @@ public class Stepper {
         return IntStream.range(0, all.size()).filter(i -> Arrays.equals(all.after(i), to)).mapToObj(all::leaf).findFirst();
     }
 
-    public EventSteps stepsOf(TraceEvent event) {
+    /**
+     * Prepares an event, so that it can be tried from many states.
+     *
+     * @throws SpecException if the event names what the specification does not know
+     */
+    public EventSteps event(TraceEvent event) {
         return events.event(event);
     }
 
+    /** Returns the number of permutations of the elements that the model declares interchangeable, without the identity. */
     public int permutations() {
         return symmetry.size();
     }
 
+    /**
+     * Returns the image of a state under a permutation.
+     *
+     * @param permutation from 0
+     */
     public int[] image(int[] state, int permutation) {
         int[] image = state.clone();
         for (int i = 0; i < variables.size(); i++) {
@@ -214,6 +312,11 @@ public class Stepper {
         return image;
     }
 
+    /**
+     * Returns the set over which a parameter of an action ranges, if the model's bounds have changed it.
+     *
+     * @return its elements; empty if the bounds do not concern it
+     */
     public Optional<List<dev.synod.trace.Value>> bounded(String action, String parameter) {
         List<Plan> named = specification.named(action);
         for (Plan plan : named == null ? List.<Plan>of() : named) {

@@ -37,7 +37,7 @@ public final class StepsFrom {
         return after.length;
     }
 
-    /** Returns the state after a step. */
+    /** Returns the state after a step: the very array that the steps are from, if it changes nothing. */
     public int[] after(int index) {
         return after[index];
     }

@@ -8,9 +8,9 @@ import dev.synod.check.JsonReport;
 import dev.synod.check.LastRun;
 import dev.synod.check.counterexample.StepNames;
 import dev.synod.replay.Replayer;
-import dev.synod.replay.SpecStepper;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.stepping.Stepper;
 import dev.synod.spec.config.Configuration;
 import dev.synod.spec.config.TlaValue;
 import dev.synod.spec.manifest.Model;
@@ -92,7 +92,7 @@ final class ModelSection {
         if (states.size() < 2) {
             return;
         }
-        List<Optional<SpecStepper.Taken>> steps = stepNames.of(model, states);
+        List<Optional<Stepper.Taken>> steps = stepNames.of(model, states);
         for (int i = 0; i < states.size(); i++) {
             ObjectNode state = (ObjectNode) report.path("behaviour").get(i);
             steps.get(i).ifPresent(step -> state.put("action", step.action()).put("text", step.toString()));
