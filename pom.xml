@@ -71,25 +71,27 @@
     <commonmark.version>0.33.0</commonmark.version>
     <jgraphx.version>4.2.2</jgraphx.version>
     <progressbar.version>0.10.2</progressbar.version>
+    <!-- The progress bar asks it for the terminal's width, and names an older version. -->
+    <jline.version>4.7.1</jline.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-io.version>2.22.0</commons-io.version>
     <zstd-jni.version>1.6.0-3</zstd-jni.version>
     <xz.version>1.13</xz.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <netty.version>4.2.22.Final</netty.version>
     <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <record-builder.version>53</record-builder.version>
     <auto-service.version>1.1.1</auto-service.version>
-    <!-- 10.26.5 introduced CVE-2026-22028. Its fixes (10.26.10, 10.27.3, 10.28.2) have no WebJar yet. -->
+    <!-- Every newer WebJar, up to 10.28.0, has CVE-2026-22028. The fixed releases (10.26.10, 10.27.3, 10.28.2 and later) are on npm,
+         and the build needs nothing but a Maven repository. -->
     <preact.version>10.26.4</preact.version>
     <selenium.version>4.55.0</selenium.version>
     <!-- The oldest line that the plugin runs in. -->
     <maven.version>3.10.3</maven.version>
     <maven-plugin-tools.version>3.16.0</maven-plugin-tools.version>
 
-    <!-- Not 6: no jqwik runs on its platform. -->
-    <junit.version>5.14.5</junit.version>
+    <junit.version>6.1.3</junit.version>
     <!-- Not 1.10: its makers attach conditions to its use that we do not meet. -->
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
@@ -190,6 +192,7 @@
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version></dependency>
       <dependency><groupId>com.github.vlsi.mxgraph</groupId><artifactId>jgraphx</artifactId><version>${jgraphx.version}</version></dependency>
       <dependency><groupId>me.tongfei</groupId><artifactId>progressbar</artifactId><version>${progressbar.version}</version></dependency>
+      <dependency><groupId>org.jline</groupId><artifactId>jline-terminal</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>${preact.version}</version></dependency>
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>${netty.version}</version></dependency>
@@ -212,7 +215,7 @@
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik-api</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
-      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
+      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version></dependency>
       <dependency><groupId>com.contrastsecurity</groupId><artifactId>java-sarif</artifactId><version>${java-sarif.version}</version></dependency>
     </dependencies>

@@ -61,7 +61,7 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version><scope>test</scope></dependency>
   </dependencies>
   <build>
@@ -163,7 +163,7 @@
                   <outputDirectory>${project.build.directory}/other-versions/oldest</outputDirectory>
                 </artifactItem>
                 <artifactItem>
-                  <groupId>org.junit.platform</groupId><artifactId>junit-platform-console-standalone</artifactId><version>6.1.3</version>
+                  <groupId>org.junit.platform</groupId><artifactId>junit-platform-console-standalone</artifactId><version>${junit.version}</version>
                   <outputDirectory>${project.build.directory}/other-versions/newest</outputDirectory>
                 </artifactItem>
                 <artifactItem>
@@ -280,6 +280,9 @@
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>
                     <exclude>tlc2/**/package-info.class</exclude>
+                    <!-- The native libraries for 32-bit x86, to which Java 25 has no port. -->
+                    <exclude>**/x86/**</exclude>
+                    <exclude>**/i386/**</exclude>
                   </excludes>
                 </filter>
               </filters>

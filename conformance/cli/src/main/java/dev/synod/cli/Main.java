@@ -45,6 +45,8 @@ public final class Main {
         System.setProperty("picocli.converters.excludes", "java\\.sql\\..*,java\\.time\\.(?!Duration).*");
         // The parser reports each file to the flight recorder, whose start would be a tenth of a small check. This property prevents it.
         System.getProperties().putIfAbsent("jfr.unsupported.vm", "true");
+        // Otherwise the progress bar would send queries to the terminal, and read what the user has typed while it waits for the answers.
+        System.getProperties().putIfAbsent("org.jline.terminal.graphemeCluster", "false");
         if (arguments.length > 1 && arguments[0].equals("replay")) {
             SanyParser.preload();
         } else if (arguments.length > 0 && arguments[0].equals("check")) {

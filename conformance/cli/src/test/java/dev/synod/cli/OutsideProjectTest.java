@@ -142,16 +142,16 @@ class OutsideProjectTest {
         assertThat(build.output()).contains("Failures: 0", "ReceiveTransfer", "code and specification differ");
     }
 
-    /** What the project's tests are compiled against is JUnit 5's; its annotations and ours work with 6 as they are. */
+    /** Synod is compiled against JUnit 6, and leaves the version to the project. */
     @Test
-    void passesWithTheNextJUnit() throws IOException, InterruptedException {
-        Path project = make("junit-six");
+    void passesWithJUnit5() throws IOException, InterruptedException {
+        Path project = make("junit-five");
 
-        Build build = build(project, "test", "-Djunit.version=6.1.3");
+        Build build = build(project, "test", "-Djunit.version=5.14.5");
 
         assertThat(build.status()).as(build.output()).isZero();
         assertThat(build.output()).contains("Tests run: 9, Failures: 0, Errors: 0, Skipped: 0");
-        assertThat(temp.resolve("repository/org/junit/jupiter/junit-jupiter-engine/6.1.3")).isDirectory();
+        assertThat(temp.resolve("repository/org/junit/jupiter/junit-jupiter-engine/5.14.5")).isDirectory();
     }
 
     @Test

@@ -52,6 +52,7 @@ final class ConformsExtension implements ParameterResolver, BeforeAllCallback, B
         }
     }
 
+    @SuppressWarnings("deprecation") // JUnit 5 has no computeIfAbsent.
     private static ConformsScope scope(ExtensionContext context) {
         ConformsScope parent = context.getParent().map(ConformsExtension::scope).orElse(null);
         return context.getStore(OURS).getOrComputeIfAbsent(context.getUniqueId(), id -> new Stored(open(parent, context)), Stored.class)

@@ -38,7 +38,7 @@ class PointsTableTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '#', ignoreLeadingAndTrailingWhitespace = false, value = {
-        "UTF-8#,#false", "UTF-8#;#true", "windows-1252#;#false", "UTF-16LE#\t#true", "UTF-16BE#,#true"})
+        "UTF-8#,#false", "UTF-8#;#true", "windows-1252#;#false", "UTF-16LE#'\t'#true", "UTF-16BE#,#true"})
     void aTableThatASpreadsheetSavedKeepsItsRowsAndTheTeachersColumns(String encoding, String separator, boolean mark) throws IOException {
         Charset charset = Charset.forName(encoding);
         Files.writeString(file, ((mark ? "\uFEFF" : "") + "Autumn term\r\n\r\nemail,submission,points,giving,taking,every-run,remark\r\n"

@@ -12,7 +12,7 @@ public final class Z3Library {
 
     /** The versions are those that the libraries in the jar of z3-turnkey name. */
     private static final String REQUIREMENTS = """
-            Z3 needs Linux with glibc 2.34 and the C++ library of GCC 12 (on ARM64, GCC 11), macOS 13, or Windows on x86, \
+            Z3 needs Linux with glibc 2.34 and the C++ library of GCC 12 (on ARM64, GCC 11), macOS 13, or Windows on x86-64, \
             and a java.io.tmpdir that allows executables.
             If only the C++ library is older, as on RHEL 9, put the directory of a newer one into LD_LIBRARY_PATH.""";
 
