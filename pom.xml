@@ -56,7 +56,9 @@
     <!-- Not 5.3: its library needs glibc 2.38 and the C++ library of GCC 13, which Debian 12 and Ubuntu 22.04 do not have. -->
     <z3.version>4.14.1</z3.version>
 
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
+    <!-- Only for the test that compiles the last release. -->
+    <released-jackson.version>2.23.1</released-jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <lsp4j.version>1.0.0</lsp4j.version>
@@ -176,7 +178,7 @@
 
       <dependency><groupId>${tla2tools.groupId}</groupId><artifactId>${tla2tools.artifactId}</artifactId><version>${tla2tools.version}</version></dependency>
       <dependency><groupId>tools.aqua</groupId><artifactId>z3-turnkey</artifactId><version>${z3.version}</version></dependency>
-      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>

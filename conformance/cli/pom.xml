@@ -46,10 +46,9 @@
     <dependency><groupId>com.google.auto.service</groupId><artifactId>auto-service-annotations</artifactId><scope>test</scope></dependency>
     <!-- ReleaseBuild compiles the last release with it. -->
     <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-processor</artifactId><version>${record-builder.version}</version><scope>test</scope></dependency>
-    <!-- The last release imports the libraries that are now in synod-shaded. -->
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><scope>test</scope></dependency>
+    <!-- The last release imports Jackson 2. -->
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${released-jackson.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId><version>${released-jackson.version}</version><scope>test</scope></dependency>
     <!-- The release archive contains it, so it must be built first. -->
     <dependency>
       <groupId>dev.synod</groupId><artifactId>synod-threads</artifactId><scope>test</scope>
@@ -167,11 +166,11 @@
                   <outputDirectory>${project.build.directory}/other-versions/newest</outputDirectory>
                 </artifactItem>
                 <artifactItem>
-                  <groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>3.1.8</version>
+                  <groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version>
                   <outputDirectory>${project.build.directory}/other-versions/newest</outputDirectory>
                 </artifactItem>
                 <artifactItem>
-                  <groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>3.1.8</version>
+                  <groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version>
                   <outputDirectory>${project.build.directory}/other-versions/newest</outputDirectory>
                 </artifactItem>
                 <artifactItem>

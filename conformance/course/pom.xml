@@ -25,7 +25,6 @@
     <!-- Reads the classes of a submission before they run. -->
     <dependency><groupId>dev.synod</groupId><artifactId>synod-shaded</artifactId></dependency>
     <!-- Reads tables of points that a spreadsheet saved. -->
-    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></dependency>
     <!-- Makes a page of a handout. -->
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId></dependency>

@@ -13,7 +13,6 @@
   <description>Compiles and evaluates TLA+ formulas, and enumerates the states of models.</description>
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-spec</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-trace</artifactId></dependency>
     <!-- Reads the classes of users' Java operators before any of them is loaded. -->
     <dependency><groupId>dev.synod</groupId><artifactId>synod-shaded</artifactId></dependency>

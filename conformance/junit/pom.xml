@@ -54,7 +54,7 @@
         <executions><execution><id>bundled</id><phase>generate-test-resources</phase></execution></executions>
       </plugin>
       <plugin>
-        <!-- One jar with its own copy of Jackson and the other libraries, for builds without Maven and projects with other versions. -->
+        <!-- One jar with all libraries, for builds without Maven. -->
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
@@ -68,9 +68,6 @@
               <artifactSet>
                 <excludes><exclude>dev.synod:synod-trace</exclude></excludes>
               </artifactSet>
-              <relocations>
-                <relocation><pattern>com.fasterxml.jackson</pattern><shadedPattern>synod.shaded.jackson</shadedPattern></relocation>
-              </relocations>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>

@@ -13,7 +13,6 @@
   <description>Reads TLA+ modules, configurations and manifests.</description>
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-files</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>${tla2tools.groupId}</groupId><artifactId>${tla2tools.artifactId}</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>

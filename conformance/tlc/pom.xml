@@ -18,7 +18,6 @@
     <dependency><groupId>dev.synod</groupId><artifactId>synod-files</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-spec</artifactId></dependency>
     <dependency><groupId>${tla2tools.groupId}</groupId><artifactId>${tla2tools.artifactId}</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- Puts the repairs of TLC's faults into its classes. -->
     <dependency><groupId>dev.synod</groupId><artifactId>synod-shaded</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

@@ -14,7 +14,6 @@
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-files</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-trace</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-shaded</artifactId></dependency>
     <!-- 6 MB of native code, which cannot be relocated. The command line and the plugin bring it. -->
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><optional>true</optional></dependency>

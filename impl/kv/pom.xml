@@ -14,7 +14,6 @@
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-cluster</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-algorithms</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

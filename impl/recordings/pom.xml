@@ -14,6 +14,6 @@
   <!-- What the tests of an algorithm say of the traces worth keeping; a module of its own, since it tampers with JSON. -->
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-runtime</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-files</artifactId></dependency>
   </dependencies>
 </project>

@@ -17,6 +17,8 @@
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId><optional>true</optional></dependency>
   </dependencies>
   <build>
     <plugins>
@@ -41,6 +43,9 @@
                 <relocation><pattern>org.apache.commons</pattern><shadedPattern>synod.shaded.commons</shadedPattern></relocation>
                 <relocation><pattern>org.tukaani.xz</pattern><shadedPattern>synod.shaded.xz</shadedPattern></relocation>
                 <relocation><pattern>org.objectweb.asm</pattern><shadedPattern>synod.shaded.asm</shadedPattern></relocation>
+                <!-- Jackson 3 shares its annotations with Jackson 2, and fails with the older ones that Spring Boot 3 imposes. -->
+                <relocation><pattern>com.fasterxml.jackson</pattern><shadedPattern>synod.shaded.jackson</shadedPattern></relocation>
+                <relocation><pattern>tools.jackson</pattern><shadedPattern>synod.shaded.jackson</shadedPattern></relocation>
               </relocations>
               <filters>
                 <filter>

@@ -1,8 +1,5 @@
 package dev.synod.audit;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.audit.claims.Claims;
 import dev.synod.check.CheckListener;
 import dev.synod.check.CheckSettings;
@@ -48,6 +45,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * Examines an algorithm from end to end, the cheapest check first, and stops at the first cause of a failure. TLC checks its models, its

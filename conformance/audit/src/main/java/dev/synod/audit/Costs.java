@@ -1,12 +1,8 @@
 package dev.synod.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.management.OperatingSystemMXBean;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
-import dev.synod.trace.reader.syntax.Nodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -19,6 +15,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.SerializationFeature;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * The processor time that each algorithm takes in a build: for its quick models, its audit and its tests. Written by whoever
@@ -37,7 +38,7 @@ public final class Costs {
      * same work.
      */
     private static final double GENEROSITY = 1.5;
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+    private static final ObjectMapper JSON = Json.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
     private static final String ENDING = ".json";
     private static final String FORMAT = "%-24s  %9s  %9s  %9s";
 
@@ -103,8 +104,8 @@ public final class Costs {
         }
         Map<String, Long> tests = new TreeMap<>();
         for (Path file : files(folder().resolve("tests"))) {
-            Nodes.properties(read(file)).forEach(entry ->
-                    tests.merge(entry.getKey().isEmpty() ? KIT : entry.getKey(), entry.getValue().asLong(), Long::sum));
+            read(file).properties().forEach(entry ->
+                    tests.merge(entry.getKey().isEmpty() ? KIT : entry.getKey(), entry.getValue().asLong(0), Long::sum));
         }
         List<String> names = new ArrayList<>(audits.keySet());
         tests.keySet().stream().filter(name -> !names.contains(name) && !name.equals(KIT)).forEach(names::add);
@@ -118,7 +119,7 @@ public final class Costs {
     }
 
     private static Duration millis(JsonNode node, String key) {
-        return node == null || !node.path(key).isNumber() ? null : Duration.ofMillis(node.get(key).asLong());
+        return node == null || !node.path(key).isNumber() ? null : Duration.ofMillis(node.get(key).asLong(0));
     }
 
     private static List<Path> files(Path folder) throws IOException {
@@ -136,9 +137,9 @@ public final class Costs {
      */
     private static JsonNode read(Path file) throws IOException {
         try {
-            JsonNode node = JSON.readTree(file.toFile());
+            JsonNode node = JSON.readTree(Files.readAllBytes(file));
             return node == null || !node.isObject() ? JSON.createObjectNode() : node;
-        } catch (com.fasterxml.jackson.core.JsonProcessingException e) {
+        } catch (JacksonException e) {
             return JSON.createObjectNode();
         }
     }

@@ -1,8 +1,5 @@
 package dev.synod.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.audit.measure.MessageFigures;
 import dev.synod.audit.mutation.MutationJson;
 import dev.synod.audit.mutation.MutationReport;
@@ -11,6 +8,7 @@ import dev.synod.explore.explorer.Exploration;
 import dev.synod.explore.explorer.ExplorationJson;
 import dev.synod.explore.explorer.ValenceJson;
 import dev.synod.explore.explorer.Valences;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.Algorithms;
@@ -30,13 +28,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * Keeps the last results of audits, mutations, explorations, valences and measurements, good or bad, for tools that show results
  * and run nothing. They are kept in the folder for recorded results.
  */
 public class LastResults {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     private static final String ENDING = ".json";
 
     private final Path audits;
@@ -173,10 +174,10 @@ public class LastResults {
             return Optional.empty();
         }
         try {
-            JsonNode node = JSON.readTree(file.toFile());
+            JsonNode node = JSON.readTree(Files.readAllBytes(file));
             Path trace = file.resolveSibling(file.getFileName().toString().replaceFirst("\\.json$", ".ndjson"));
             return node == null || !node.path("facts").isObject() ? Optional.empty()
-                    : Optional.of(new Kept(node.get("facts"), Instant.parse(node.path("when").asText()),
+                    : Optional.of(new Kept(node.get("facts"), Instant.parse(node.path("when").asString("")),
                             isCurrent(node, algorithm), Files.isRegularFile(trace) ? trace : null));
         } catch (IOException | RuntimeException e) {
             return Optional.empty();
@@ -184,8 +185,8 @@ public class LastResults {
     }
 
     private boolean isCurrent(JsonNode recorded, String algorithm) {
-        return inputs(algorithm).equals(recorded.path("inputs").asText())
-                && machine(algorithm).map(recorded.path("machine").asText()::equals).orElse(true);
+        return inputs(algorithm).equals(recorded.path("inputs").asString(""))
+                && machine(algorithm).map(recorded.path("machine").asString("")::equals).orElse(true);
     }
 
     /** Returns a hash of the classes in the package of an algorithm's machine; empty if that is not on the class path. */

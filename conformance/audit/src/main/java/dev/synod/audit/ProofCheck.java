@@ -1,8 +1,8 @@
 package dev.synod.audit;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.audit.claims.Claims;
 import dev.synod.audit.claims.ProvedTheorem;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import dev.synod.prove.backends.InductionOptions;
 import dev.synod.prove.backends.ProofSettings;
@@ -38,6 +38,8 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /** The part of an audit that checks a proof. Only a proof that the kernel confirms passes. It needs the prover. */
 @NullMarked
@@ -45,7 +47,7 @@ final class ProofCheck {
     /** The limit for one formula. A search for counterexamples takes a few times as long. */
     private static final Duration GLANCE = Duration.ofSeconds(2);
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
 
     private final Path module;
     private final List<Path> library;
@@ -129,9 +131,9 @@ final class ProofCheck {
     /** Reads a marker, and returns whether there is one. If it is damaged, the module is proved again. */
     private boolean recall(Path marker) {
         try {
-            passed = JSON.readValue(marker.toFile(), Marker.class);
+            passed = JSON.readValue(Files.readAllBytes(marker), Marker.class);
             return true;
-        } catch (IOException e) {
+        } catch (JacksonException | IOException e) {
             return false;
         }
     }

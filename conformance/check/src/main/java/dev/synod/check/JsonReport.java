@@ -1,9 +1,6 @@
 package dev.synod.check;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.Json;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.PlusCalPlace;
 import dev.synod.spec.manifest.Expectation;
@@ -12,14 +9,16 @@ import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.Lasso;
 import dev.synod.tlc.result.Location;
 import dev.synod.tlc.result.State;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.SerializationFeature;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** A check report as JSON: the same facts as the table and the stories, for machines. */
 public final class JsonReport {
 
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+    private static final ObjectMapper JSON = Json.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
     private JsonReport() {
     }
@@ -36,11 +35,7 @@ public final class JsonReport {
         root.put("millis", report.duration().toMillis());
         ArrayNode models = root.putArray("models");
         report.models().forEach(model -> models.add(of(model)));
-        try {
-            return JSON.writeValueAsString(root);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return JSON.writeValueAsString(root);
     }
 
     /** Returns one model's report as an object. */

@@ -1,8 +1,6 @@
 package dev.synod.check;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +8,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * The result of a model's last run, good or bad, for whoever shows results and runs nothing.
@@ -20,7 +21,7 @@ import java.util.Optional;
  */
 public record LastRun(JsonNode report, Instant when, boolean current) {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
 
     /** Records a run. The file appears whole or not at all. */
     static void record(Path file, CheckedModel report, InputDigest inputs) throws IOException {
@@ -34,7 +35,7 @@ public record LastRun(JsonNode report, Instant when, boolean current) {
     /** Records a run, unless it was only recalled and the record has its verdict already, with the time of the search. */
     static void amend(Path file, CheckedModel report, InputDigest inputs) throws IOException {
         boolean isKnown = report.upToDate()
-                && read(file, inputs).filter(run -> run.report().path("verdict").asText().equals(report.verdict().name())).isPresent();
+                && read(file, inputs).filter(run -> run.report().path("verdict").asString("").equals(report.verdict().name())).isPresent();
         if (!isKnown) {
             record(file, report, inputs);
         }
@@ -46,10 +47,10 @@ public record LastRun(JsonNode report, Instant when, boolean current) {
             return Optional.empty();
         }
         try {
-            JsonNode node = JSON.readTree(file.toFile());
+            JsonNode node = JSON.readTree(Files.readAllBytes(file));
             return node == null || !node.path("report").isObject() ? Optional.empty()
-                    : Optional.of(new LastRun(node.get("report"), Instant.parse(node.path("when").asText()),
-                            inputs.pure() && inputs.hash().equals(node.path("inputs").asText())));
+                    : Optional.of(new LastRun(node.get("report"), Instant.parse(node.path("when").asString("")),
+                            inputs.pure() && inputs.hash().equals(node.path("inputs").asString(""))));
         } catch (IOException | RuntimeException e) {
             return Optional.empty();
         }

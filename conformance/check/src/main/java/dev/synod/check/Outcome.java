@@ -1,6 +1,5 @@
 package dev.synod.check;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.Location;
 import dev.synod.tlc.result.RunDetails;
@@ -8,6 +7,7 @@ import dev.synod.tlc.result.Statistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import synod.shaded.jackson.annotation.JsonInclude;
 
 /**
  * A result in short, as it is compared, cached and written as JSON. What is not known is null.

@@ -1,8 +1,6 @@
 package dev.synod.check;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.analysis.ReadInputs;
 import dev.synod.spec.finding.Finding;
@@ -14,6 +12,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import synod.shaded.jackson.databind.DeserializationFeature;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.SerializationFeature;
 
 /**
  * The recorded outcomes of models that came out as expected, one JSON file each. A file that cannot be read, or that
@@ -23,9 +24,9 @@ final class ResultCache {
 
     /** Jackson takes long to load, and a search need not wait for it. */
     static final class Mapper {
-        static final ObjectMapper JSON = new ObjectMapper()
+        static final ObjectMapper JSON = Json.builder()
                 .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                .enable(SerializationFeature.INDENT_OUTPUT);
+                .enable(SerializationFeature.INDENT_OUTPUT).build();
     }
 
     private final Path folder;
@@ -50,7 +51,7 @@ final class ResultCache {
             return Optional.empty();
         }
         try {
-            Entry entry = Mapper.JSON.readValue(file.toFile(), Entry.class);
+            Entry entry = Mapper.JSON.readValue(Files.readAllBytes(file), Entry.class);
             boolean valid = entry.inputs() != null && entry.inputs().equals(inputs.hash()) && entry.outcome() != null
                     && entry.findings() != null && Comparison.of(model, entry.outcome()).verdict() == ModelVerdict.AS_EXPECTED;
             boolean current = inputs.pure() || entry.read() != null && entry.read().areCurrent();

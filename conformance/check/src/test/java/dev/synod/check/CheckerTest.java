@@ -126,7 +126,7 @@ class CheckerTest {
         assertThat(check(small).verdict()).isEqualTo(ModelVerdict.UNEXPECTED);
         LastRun run = checker.lastRun(small).orElseThrow();
         assertThat(run.current()).isTrue();
-        assertThat(run.report().get("verdict").asText()).isEqualTo("UNEXPECTED");
+        assertThat(run.report().get("verdict").asString()).isEqualTo("UNEXPECTED");
         assertThat(run.report().get("behaviour")).hasSize(3);
         assertThat(checker.lastRun(counter("CounterSmall", pinned(7, 9, 8))).orElseThrow().current())
                 .as("another expectation").isFalse();
@@ -141,7 +141,7 @@ class CheckerTest {
         CheckedModels searched = checker.run(models);
         assertThat(checker.lastRun(models.get(0))).isEmpty();
         checker.vacuity().judge(searched);
-        assertThat(checker.lastRun(models.get(0)).orElseThrow().report().get("verdict").asText()).isEqualTo("UNDECIDED");
+        assertThat(checker.lastRun(models.get(0)).orElseThrow().report().get("verdict").asString()).isEqualTo("UNDECIDED");
     }
 
     @Tag("sweep")
@@ -155,7 +155,7 @@ class CheckerTest {
         assertThat(check(small, others).verdict()).isEqualTo(ModelVerdict.UNDECIDED);
         assertThat(new Checker(own, CheckListener.NONE).lastRun(small).orElseThrow()).satisfies(run -> {
             assertThat(run.current()).isTrue();
-            assertThat(run.report().get("verdict").asText()).isEqualTo("UNEXPECTED");
+            assertThat(run.report().get("verdict").asString()).isEqualTo("UNEXPECTED");
         });
     }
 

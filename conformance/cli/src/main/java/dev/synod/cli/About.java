@@ -1,9 +1,6 @@
 package dev.synod.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.spec.text.UnusableInputException;
 import dev.synod.spec.text.Words;
 import java.io.IOException;
@@ -11,6 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.DeserializationFeature;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /**
  * How an algorithm is listed, from the optional file {@code about.json} beside its manifest.
@@ -20,8 +21,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record About(String summary, int order) {
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY);
+    private static final ObjectMapper JSON = Json.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY).build();
     private static final int LAST = Integer.MAX_VALUE;
 
     static About read(Path folder) throws IOException {
@@ -31,11 +32,11 @@ record About(String summary, int order) {
         }
         JsonNode json;
         try {
-            json = JSON.readTree(file.toFile());
-        } catch (JsonProcessingException e) {
+            json = JSON.readTree(Files.readAllBytes(file));
+        } catch (JacksonException e) {
             throw invalid(file, "invalid JSON: " + e.getOriginalMessage());
         }
-        if (!json.path("summary").isTextual()) {
+        if (!json.path("summary").isString()) {
             throw invalid(file, "no text under \"summary\"");
         }
         for (Map.Entry<String, JsonNode> field : json.properties()) {
@@ -44,7 +45,7 @@ record About(String summary, int order) {
                 throw invalid(file, "\"" + field.getKey() + "\": " + field.getValue());
             }
         }
-        return new About(json.path("summary").asText().replaceAll("\\s+", " "), json.path("order").asInt(LAST));
+        return new About(json.path("summary").asString("").replaceAll("\\s+", " "), json.path("order").asInt(LAST));
     }
 
     private static UnusableInputException invalid(Path file, String found) {

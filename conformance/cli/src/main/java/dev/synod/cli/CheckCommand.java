@@ -1,6 +1,5 @@
 package dev.synod.cli;
 
-import com.fasterxml.jackson.databind.util.RawValue;
 import dev.synod.check.CheckListener;
 import dev.synod.check.CheckSettings;
 import dev.synod.check.CheckedModels;
@@ -62,6 +61,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import synod.shaded.jackson.databind.util.RawValue;
 
 /** Model-checks manifests, folders of manifests and single modules with TLC. */
 @Command(name = "check", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,

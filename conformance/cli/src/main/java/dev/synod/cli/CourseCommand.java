@@ -1,7 +1,5 @@
 package dev.synod.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.synod.cli.options.BundledSpecs;
 import dev.synod.cli.options.ClassPathOption;
 import dev.synod.cli.options.JsonOption;
@@ -40,6 +38,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
 
 /** Assignments for courses. */
 @Command(name = "course", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,

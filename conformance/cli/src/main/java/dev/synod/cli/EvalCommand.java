@@ -1,8 +1,5 @@
 package dev.synod.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
 import dev.synod.cli.options.ClassPathOption;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.options.TargetOptions;
@@ -30,6 +27,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
+import synod.shaded.jackson.databind.util.RawValue;
 
 /** Evaluates an expression. */
 @Command(name = "eval", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,

@@ -1,6 +1,5 @@
 package dev.synod.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.audit.LastResults;
 import dev.synod.check.WorkFiles;
 import dev.synod.cli.options.ClassPathOption;
@@ -47,6 +46,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Visits every state that an algorithm's machines can reach in a finite model. */
 @Command(name = "explore", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,

@@ -1,8 +1,5 @@
 package dev.synod.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.cli.options.LabOptions;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
@@ -32,6 +29,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Grades submissions. */
 @Command(name = "grade", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,

@@ -1,8 +1,5 @@
 package dev.synod.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.cli.options.LibraryOptions;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExceptionStory;
@@ -35,6 +32,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Checks a recorded history against a sequential specification. */
 @NullMarked

@@ -1,7 +1,5 @@
 package dev.synod.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.synod.audit.Costs;
 import dev.synod.check.WorkFiles;
 import dev.synod.cli.options.BundledSpecs;
@@ -12,6 +10,7 @@ import dev.synod.cli.options.TracesOption;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.explore.Algorithm;
+import dev.synod.files.Json;
 import dev.synod.spec.text.UnusableInputException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -70,7 +69,7 @@ final class ListCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             // A script that runs a command for each algorithm of a project must not get the bundled ones too.
-            out.println(new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValueAsString(own.isEmpty() ? bundled : own));
+            out.println(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(own.isEmpty() ? bundled : own));
             return ExitCode.AS_EXPECTED.status();
         }
         if (own.isEmpty()) {

@@ -1,6 +1,5 @@
 package dev.synod.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.check.WorkFiles;
 import dev.synod.check.report.ModuleStory;
 import dev.synod.cli.options.AlgorithmFolders;
@@ -30,6 +29,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** The commands that run one of the TLA+ tools on every module. */
 final class ModuleCommands {

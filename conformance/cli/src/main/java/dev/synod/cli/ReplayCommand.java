@@ -1,8 +1,5 @@
 package dev.synod.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.cli.options.BundledSpecs;
 import dev.synod.cli.options.ExaminationOptions;
 import dev.synod.cli.options.FormatOptions;
@@ -43,6 +40,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Replays traces against their specifications. */
 @Command(name = "replay", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,

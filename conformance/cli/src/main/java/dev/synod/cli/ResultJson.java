@@ -1,8 +1,5 @@
 package dev.synod.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.audit.Audit;
 import dev.synod.audit.Row;
 import dev.synod.audit.Standing;
@@ -15,6 +12,9 @@ import dev.synod.tlc.ModuleReport;
 import java.util.Locale;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** The JSON of results that only the command line prints in that form. */
 @NullMarked

@@ -2,8 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 @Tag("sweep")
 class AdoptCommandTest {
@@ -68,7 +68,7 @@ class AdoptCommandTest {
         assertThat(manifest).content().contains("\"distinctStates\": 3", "\"../common\"").doesNotContain("failure");
         assertThat(synod(0, "adopt", "", "--no-deadlock", "--accept", "negative/*", "--exclude", "trace=it is generated"))
                 .contains("1 expected failure, 1 excluded, 1 kept");
-        assertThat(new ObjectMapper().readTree(manifest.toFile()).findValuesAsText("distinctStates")).as("of the passing model")
+        assertThat(Json.MAPPER.readTree(manifest.toFile()).findValuesAsString("distinctStates")).as("of the passing model")
                 .containsExactly("3");
         assertThat(synod(0, "check", "", "--engine", "synod")).contains("2 ok", "excluded: it is generated").doesNotContain("limited");
         assertThat(synod(0, "check", "area/negative", "--engine", "synod")).contains("1 ok");
@@ -85,9 +85,9 @@ class AdoptCommandTest {
 
         write("area/negative/smoke.cfg", CONFIG + "3 INVARIANT Typed");
         synod(0, "check", "area/negative", "--pin");
-        JsonNode models = new ObjectMapper().readTree(manifest.toFile()).at("/modules/0/models");
+        JsonNode models = Json.MAPPER.readTree(manifest.toFile()).at("/modules/0/models");
         assertThat(models.findValues("invariants")).map(JsonNode::toString).containsExactly("[\"Low\"]", "[\"Low\",\"Typed\"]");
-        assertThat(models.findValuesAsText("distinctStates")).as("of the passing model").containsExactly("3");
+        assertThat(models.findValuesAsString("distinctStates")).as("of the passing model").containsExactly("3");
         assertThat(models.at("/1/stateDepth").asInt()).as("of the failing model").isEqualTo(4);
     }
 
@@ -98,8 +98,8 @@ class AdoptCommandTest {
         write("misspelt.cfg", CONFIG + "2 Capcity = 5 CHECK_DEADLOCK FALSE");
         write("stuck.cfg", CONFIG + 1);
         write("view.cfg", CONFIG + "2 VIEW Nothing CHECK_DEADLOCK FALSE");
-        JsonNode report = new ObjectMapper().readTree(synod(2, "adopt", "", "--accept-failures", "--dry-run", "--json"));
-        assertThat(report.findValuesAsText("status")).containsExactly("unusable", "unusable", "expected failure", "doubtful");
+        JsonNode report = Json.MAPPER.readTree(synod(2, "adopt", "", "--accept-failures", "--dry-run", "--json"));
+        assertThat(report.findValuesAsString("status")).containsExactly("unusable", "unusable", "expected failure", "doubtful");
         assertThat(folder.resolve("manifest.json")).doesNotExist();
     }
 

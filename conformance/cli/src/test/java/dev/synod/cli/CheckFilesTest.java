@@ -2,9 +2,8 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.check.ModelExport;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.manifest.Model;
 import dev.synod.spec.manifest.ModelFinder;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** The files that {@code synod check} writes: behaviours, exports, pinned counts and SARIF. */
 @Tag("sweep")
@@ -177,9 +177,9 @@ class CheckFilesTest {
         Path sarif = folder.resolve("out.sarif");
         CommandRun.of(List.of("check", model(LOCK, "Free"), "--engine", "synod", "--sarif", sarif)).ending(1);
 
-        JsonNode place = new ObjectMapper().readTree(sarif.toFile())
+        JsonNode place = Json.MAPPER.readTree(sarif.toFile())
                 .at("/runs/0/results/0/locations/0/physicalLocation");
-        assertThat(place.at("/artifactLocation/uri").asText()).endsWith("Lock.tla");
+        assertThat(place.at("/artifactLocation/uri").asString()).endsWith("Lock.tla");
         assertThat(place.at("/region/startLine").asInt()).isEqualTo(9);
     }
 }

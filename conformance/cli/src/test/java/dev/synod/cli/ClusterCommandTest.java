@@ -2,8 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Real processes with real sockets and disks. How fast they are no test asks. */
 class ClusterCommandTest {
@@ -182,7 +182,7 @@ class ClusterCommandTest {
                 if (!text.contains("\"action\":\"Betray\"") && text.contains("\"action\":\"Execute\"")) {
                     loyal++;
                     for (String line : text.lines().skip(1).toList()) {
-                        JsonNode service = new ObjectMapper().readTree(line).path("state").path("service");
+                        JsonNode service = Json.MAPPER.readTree(line).path("state").path("service");
                         if (service.isObject()) {
                             services.computeIfAbsent(service.path("n").asInt(), n -> new HashSet<>()).add(service);
                         }

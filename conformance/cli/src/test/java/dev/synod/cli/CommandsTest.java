@@ -2,9 +2,8 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.explore.Mutants;
+import dev.synod.files.Json;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import java.io.IOException;
@@ -22,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** What a user sees: output, exit status, and for every bad input a story instead of a stack trace. */
 @Tag("sweep")
@@ -180,11 +180,11 @@ class CommandsTest {
         CommandRun replay = CommandRun.of("replay", TRACES + "/paxos/synod/forged-message.ndjson", "--json", "--specs", SPECS);
 
         assertThat(replay.status()).isEqualTo(1);
-        JsonNode result = new ObjectMapper().readTree(replay.out()).get(0);
-        assertThat(result.get("verdict").asText()).isEqualTo("diverged");
+        JsonNode result = Json.MAPPER.readTree(replay.out()).get(0);
+        assertThat(result.get("verdict").asString()).isEqualTo("diverged");
         JsonNode closest = result.at("/divergence/attempts/0");
-        assertThat(closest.get("action").asText()).isEqualTo("ReceiveLastVote");
-        assertThat(closest.get("conjunct").asText()).isEqualTo("m \\in msgs");
+        assertThat(closest.get("action").asString()).isEqualTo("ReceiveLastVote");
+        assertThat(closest.get("conjunct").asString()).isEqualTo("m \\in msgs");
         assertThat(closest.at("/location/line").asInt()).isPositive();
         assertThat(result.at("/divergence/before").size()).isEqualTo(13);
     }
@@ -339,12 +339,12 @@ class CommandsTest {
         CommandRun list = CommandRun.of("list", "--specs", SPECS, "--traces", TRACES, "--json");
 
         assertThat(list.status()).isZero();
-        JsonNode algorithms = new ObjectMapper().readTree(list.out());
+        JsonNode algorithms = Json.MAPPER.readTree(list.out());
         List<String> names = new ArrayList<>();
         for (JsonNode algorithm : algorithms) {
-            Path traces = Path.of(TRACES, algorithm.get("family").asText(), algorithm.get("name").asText());
+            Path traces = Path.of(TRACES, algorithm.get("family").asString(), algorithm.get("name").asString());
             if (algorithm.get("machine").asBoolean()) {
-                names.add(algorithm.get("name").asText());
+                names.add(algorithm.get("name").asString());
                 assertThat(algorithm.get("mutants").size()).as(algorithm.toString()).isGreaterThanOrEqualTo(3);
             } else {
                 assertThat(algorithm.get("mutants")).as(algorithm.toString()).isEmpty();
@@ -355,7 +355,7 @@ class CommandsTest {
                     (int) Files.list(traces).filter(p -> p.toString().endsWith(".ndjson")).count());
         }
         assertThat(names).contains("synod").isEqualTo(Algorithms.all().stream().map(AlgorithmProvider::name).toList());
-        assertThat(algorithms.findValuesAsText("name")).contains("linearizable-map").doesNotHaveDuplicates();
+        assertThat(algorithms.findValuesAsString("name")).contains("linearizable-map").doesNotHaveDuplicates();
         assertThat(names).doesNotContain("linearizable-map");
     }
 
@@ -409,10 +409,10 @@ class CommandsTest {
                 "Cardinality(msgs) < 4");
 
         assertThat(equal.status()).as(equal.all()).isZero();
-        JsonNode facts = new ObjectMapper().readTree(equal.out());
+        JsonNode facts = Json.MAPPER.readTree(equal.out());
         assertThat(facts.at("/model/atMost/LoseSlip").asInt()).isEqualTo(1);
-        assertThat(facts.at("/model/symmetry/0").asText()).isEqualTo("Decree");
-        assertThat(facts.at("/model/constraint").asText()).isEqualTo("Cardinality(msgs) < 4");
+        assertThat(facts.at("/model/symmetry/0").asString()).isEqualTo("Decree");
+        assertThat(facts.at("/model/constraint").asString()).isEqualTo("Cardinality(msgs) < 4");
         assertThat(facts.get("orbits").asLong()).isPositive().isLessThan(facts.get("specStates").asLong());
     }
 
@@ -422,7 +422,7 @@ class CommandsTest {
                 "2", "--json");
 
         assertThat(bench.status()).as(bench.all()).isZero();
-        JsonNode row = new ObjectMapper().readTree(bench.out()).at("/rows/0");
+        JsonNode row = Json.MAPPER.readTree(bench.out()).at("/rows/0");
         assertThat(row.get("states").asLong()).isEqualTo(842);
         assertThat(row.get("workers").asInt()).isEqualTo(2);
         assertThat(row.get("firstSeconds").asDouble()).isPositive();
@@ -467,10 +467,10 @@ class CommandsTest {
 
         CommandRun json = CommandRun.of("explore", "set-agreement", "--specs", SPECS, "--valence", "--json", "--option", "inputs=0,1,1", "--option",
                 "f=0", "--counterexamples", folder.toString());
-        JsonNode facts = new ObjectMapper().readTree(json.out());
-        assertThat(facts.at("/properties/agreement/standing").asText()).isEqualTo("kept");
-        assertThat(facts.at("/properties/termination/standing").asText()).isEqualTo("given up");
-        assertThat(facts.at("/properties/termination/run/crashed").asText()).isNotEmpty();
+        JsonNode facts = Json.MAPPER.readTree(json.out());
+        assertThat(facts.at("/properties/agreement/standing").asString()).isEqualTo("kept");
+        assertThat(facts.at("/properties/termination/standing").asString()).isEqualTo("given up");
+        assertThat(facts.at("/properties/termination/run/crashed").asString()).isNotEmpty();
 
         assertThat(CommandRun.of("explore", "maekawa", "--specs", SPECS, "--valence").err()).contains("does not say what it decides");
     }
@@ -480,10 +480,10 @@ class CommandsTest {
         CommandRun limited = CommandRun.of("explore", "synod", "--specs", SPECS, "--max-states", "300", "--json");
 
         assertThat(limited.status()).isEqualTo(3);
-        JsonNode facts = new ObjectMapper().readTree(limited.out());
-        assertThat(facts.get("outcome").asText()).isEqualTo("undecided");
+        JsonNode facts = Json.MAPPER.readTree(limited.out());
+        assertThat(facts.get("outcome").asString()).isEqualTo("undecided");
         assertThat(facts.get("specStates").asLong()).isGreaterThanOrEqualTo(300);
-        assertThat(facts.get("model").get("bounds").get("Nat").asText()).isEqualTo("0..1");
+        assertThat(facts.get("model").get("bounds").get("Nat").asString()).isEqualTo("0..1");
     }
 
     @Test

@@ -2,8 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** The ring has one state for each node, so its count shows which value a check has used. */
 @NullMarked
@@ -52,7 +52,7 @@ class ConstantOptionTest {
     }
 
     private static List<Integer> counts(CommandRun run) throws IOException {
-        JsonNode report = new ObjectMapper().readTree(run.out());
+        JsonNode report = Json.MAPPER.readTree(run.out());
         assertThat(run.status()).as(run.all()).isZero();
         return report.findValues("distinct").stream().map(JsonNode::asInt).toList();
     }
@@ -100,8 +100,8 @@ class ConstantOptionTest {
         CommandRun again = check("N=3", "--constant", "N=4", "--constant", "Node=1..N", "--json");
 
         assertThat(counts(again)).containsExactly(3, 4);
-        JsonNode report = new ObjectMapper().readTree(again.out());
-        assertThat(report.path("models")).extracting(model -> model.at("/constants/N").asText() + " " + model.get("upToDate"))
+        JsonNode report = Json.MAPPER.readTree(again.out());
+        assertThat(report.path("models")).extracting(model -> model.at("/constants/N").asString() + " " + model.get("upToDate"))
                 .containsExactly("3 true", "4 false");
     }
 

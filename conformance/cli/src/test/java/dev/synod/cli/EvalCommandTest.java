@@ -2,12 +2,12 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** What {@code synod eval} prints, and its exit status. */
 class EvalCommandTest {
@@ -21,9 +21,9 @@ class EvalCommandTest {
     @Test
     void aValueInARecordedRunIsGivenAsJson() throws IOException {
         assertThat(run("eval", "<<vBal.p1, vVal.p1>>", "paxos/adopt", "--at", "7", "--json", "--specs", "../../specs")).isZero();
-        JsonNode result = new ObjectMapper().readTree(out.toString());
-        assertThat(result.get("text").asText()).isEqualTo("<<5, \"A\">>");
-        assertThat(result.get("place").asText()).isEqualTo("after event 7");
+        JsonNode result = Json.MAPPER.readTree(out.toString());
+        assertThat(result.get("text").asString()).isEqualTo("<<5, \"A\">>");
+        assertThat(result.get("place").asString()).isEqualTo("after event 7");
     }
 
     @Test

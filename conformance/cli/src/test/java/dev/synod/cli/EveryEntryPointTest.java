@@ -3,13 +3,11 @@ package dev.synod.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.synod.cli.lsp.TestEditor;
 import dev.synod.course.refinement.Comparison;
 import dev.synod.course.refinement.Example;
 import dev.synod.engine.model.ModuleSource;
+import dev.synod.files.Json;
 import dev.synod.junit.Conforms;
 import dev.synod.junit.ModelCheck;
 import dev.synod.junit.MutantCheck;
@@ -55,6 +53,8 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Runs every kind of faulty module and configuration through every command and annotation. A cell must name just that finding, and fail
@@ -202,7 +202,7 @@ class EveryEntryPointTest {
             for (String line : List.of("replay " + DIR + "/run.txt --spec " + MODULE + " --cfg " + CFG, "eval inside " + MODULE)) {
                 CommandRun run = CommandRun.of((line + " --json").split(" "));
                 assertThat(run.status()).as(run.all()).isEqualTo(2);
-                assertThat(new ObjectMapper().readTree(run.out()).findPath("findings").findValuesAsText("id")).as(run.all())
+                assertThat(Json.MAPPER.readTree(run.out()).findPath("findings").findValuesAsString("id")).as(run.all())
                         .containsOnlyOnce(fault.id());
             }
         }
@@ -222,8 +222,8 @@ class EveryEntryPointTest {
                 ====
                 """);
         CommandRun run = CommandRun.of((line + " --json").split(" "));
-        assertThat(new ObjectMapper().readTree(run.out()).findPath("findings").findParents("id")).as(run.all())
-                .filteredOn(found -> found.get("id").asText().equals("semantic-error"))
+        assertThat(Json.MAPPER.readTree(run.out()).findPath("findings").findParents("id")).as(run.all())
+                .filteredOn(found -> found.get("id").asString().equals("semantic-error"))
                 .map(found -> found.get("line") + ":" + found.get("column") + "-" + found.get("endColumn"))
                 .containsExactly("3:23-27", "4:17-20");
     }
@@ -247,9 +247,9 @@ class EveryEntryPointTest {
             assertThat(said.passed()).as(said.text()).isTrue();
             assertThat(idsIn(said.text())).as(said.text()).containsExactly(id);
         }
-        JsonNode result = new ObjectMapper().readTree(CommandRun.of((line + " --json").split(" ")).out()).get(0);
-        assertThat(result.get("findings").findValuesAsText("id")).containsExactly(id);
-        assertThat(result.at("/findings/0/file").asText()).isEqualTo(Path.of(TRACE).toString());
+        JsonNode result = Json.MAPPER.readTree(CommandRun.of((line + " --json").split(" ")).out()).get(0);
+        assertThat(result.get("findings").findValuesAsString("id")).containsExactly(id);
+        assertThat(result.at("/findings/0/file").asString()).isEqualTo(Path.of(TRACE).toString());
         assertThat(result.at("/findings/0/message")).isEqualTo(result.at("/weaknesses/0"));
     }
 
@@ -260,8 +260,8 @@ class EveryEntryPointTest {
                 {"format":"synod-trace/1","spec":"Gate","constants":{},"observed":[]}
                 {"n":1,"node":"a","action":"Enter","args":{"n":1}}
                 {"n":2,"node":"a","act""");
-        JsonNode findings = new ObjectMapper().readTree(CommandRun.of("replay", TRACE, "--spec", MODULE, "--json").out()).at("/0/findings");
-        assertThat(findings).map(found -> found.get("id").asText() + ":" + found.get("line")).contains("truncated-line:3");
+        JsonNode findings = Json.MAPPER.readTree(CommandRun.of("replay", TRACE, "--spec", MODULE, "--json").out()).at("/0/findings");
+        assertThat(findings).map(found -> found.get("id").asString() + ":" + found.get("line")).contains("truncated-line:3");
     }
 
     @Test
@@ -278,9 +278,9 @@ class EveryEntryPointTest {
         String line = "linearize " + DIR + "/history.json --spec " + MODULE;
         List<String> ids = List.of("pending-calls", "skipped-calls", "constant-property");
         assertThat(idsIn(command(line).run().call().text())).containsExactlyInAnyOrderElementsOf(ids);
-        JsonNode findings = new ObjectMapper().readTree(CommandRun.of((line + " --json").split(" ")).out()).get("findings");
-        assertThat(findings.findValuesAsText("id")).isEqualTo(ids);
-        assertThat(findings.findValuesAsText("severity")).containsExactly("note", "note", "error");
+        JsonNode findings = Json.MAPPER.readTree(CommandRun.of((line + " --json").split(" ")).out()).get("findings");
+        assertThat(findings.findValuesAsString("id")).isEqualTo(ids);
+        assertThat(findings.findValuesAsString("severity")).containsExactly("note", "note", "error");
     }
 
     @Tag("sweep")
@@ -293,11 +293,11 @@ class EveryEntryPointTest {
         List<String> explanation = Files.readAllLines(example.resolve("explanation.txt"));
 
         CommandRun run = CommandRun.of("check", MODULE, "--engine", "synod", "--json", "--junit-dir", DIR);
-        JsonNode json = new ObjectMapper().readTree(run.out()).at("/models/0");
-        assertThat(json.get("findings").findValuesAsText("id")).containsSubsequence("property-comment", "cause");
-        assertThat(json.at("/behaviour/1/location").asText()).isEqualTo("Gate.tla:5:17");
+        JsonNode json = Json.MAPPER.readTree(run.out()).at("/models/0");
+        assertThat(json.get("findings").findValuesAsString("id")).containsSubsequence("property-comment", "cause");
+        assertThat(json.at("/behaviour/1/location").asString()).isEqualTo("Gate.tla:5:17");
         assertThat(Files.readString(Path.of(DIR, "TEST-synod.gate.xml")).replace("&lt;", "<")).containsSubsequence(explanation);
-        String wholeValue = json.at("/behaviour/1/variables/inside").asText();
+        String wholeValue = json.at("/behaviour/1/variables/inside").asString();
         assertThat(CommandRun.of("check", MODULE, "--engine", "synod", "--verbose").out()).contains("inside = " + wholeValue);
 
         List<Column> checking = COLUMNS.stream().filter(column -> column.name().matches("check .*|audit|@ModelCheck")).toList();
@@ -374,10 +374,10 @@ class EveryEntryPointTest {
             editor.type(module, Files.readString(module));
             editor.diagnostics(module, ": ok|algorithm passes|result unknown|\"severity\":1");
             Map<Boolean, List<JsonNode>> byPass = editor.all().stream()
-                    .filter(found -> !found.get("message").asText().contains("but the build fails until"))
-                    .collect(Collectors.partitioningBy(found -> found.get("message").asText().startsWith("gate/Gate: ok")));
+                    .filter(found -> !found.get("message").asString().contains("but the build fails until"))
+                    .collect(Collectors.partitioningBy(found -> found.get("message").asString().startsWith("gate/Gate: ok")));
             return new Said(!byPass.get(true).isEmpty(), byPass.get(false).stream()
-                    .map(found -> found.get("message") + " [" + found.get("code").asText() + "]").collect(Collectors.joining("\n")));
+                    .map(found -> found.get("message") + " [" + found.get("code").asString() + "]").collect(Collectors.joining("\n")));
         }
     }
 

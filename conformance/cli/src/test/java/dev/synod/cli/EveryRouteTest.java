@@ -2,9 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.synod.files.Json;
 import dev.synod.junit.Conforms;
 import dev.synod.junit.TraceRecorder;
 import dev.synod.replay.source.SpecFolders;
@@ -33,6 +31,8 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
 
 /** One failure has its rule and its cause, however the trace is read and wherever the result is shown. */
 @Tag("sweep")
@@ -167,9 +167,9 @@ class EveryRouteTest {
                 .contains(":" + line + ": the trace leaves", RULE, FACT + " since event 2");
 
         String json = CommandRun.of(command("replay", files, mapping, "--incomplete", "--json")).out();
-        JsonNode divergence = new ObjectMapper().readTree(json).findValue("divergence");
-        assertThat(divergence.get("rule").asText()).isEqualTo(RULE);
-        assertThat(divergence.at("/causes/0/text").asText()).isEqualTo(FACT);
+        JsonNode divergence = Json.MAPPER.readTree(json).findValue("divergence");
+        assertThat(divergence.get("rule").asString()).isEqualTo(RULE);
+        assertThat(divergence.at("/causes/0/text").asString()).isEqualTo(FACT);
         assertThat(divergence.at("/causes/0/since/line").asInt()).isEqualTo(causeLine);
     }
 
@@ -192,8 +192,8 @@ class EveryRouteTest {
                 new SpecFolders(List.of(Path.of(DIR))), List.of(), List.of(), null, Map.of(), null)));
         JsonNode failure = session.execute(JsonNodeFactory.instance.objectNode().put("command", "view"))
                 .findValue("failure");
-        assertThat(failure.get("rule").asText()).isEqualTo(RULE);
-        assertThat(failure.get("causes").findValuesAsText("n")).containsExactly("2");
+        assertThat(failure.get("rule").asString()).isEqualTo(RULE);
+        assertThat(failure.get("causes").findValuesAsString("n")).containsExactly("2");
     }
 
     @ParameterizedTest

@@ -2,8 +2,6 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.web.step.Session;
 import dev.synod.web.step.StepTarget;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
 
 /** The commands that answer an exercise lead to a run that shows the answer. */
 @NullMarked
@@ -52,7 +52,7 @@ class ExamAnswersTest {
         JsonNode view = new Session(target).execute(JsonNodeFactory.instance.objectNode().put("command", "view")).get("view");
 
         assertThat(said).contains("violated: Conservation").doesNotContain("not evaluated", "never occurred");
-        String invariant = view.at("/trace/failures/0/text").asText().split(" ")[0];
+        String invariant = view.at("/trace/failures/0/text").asString().split(" ")[0];
         assertThat(said).contains("violated: " + invariant + ", first by event " + view.get("step") + ",");
     }
 

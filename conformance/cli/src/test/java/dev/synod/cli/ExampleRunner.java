@@ -2,8 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringWriter;
@@ -14,6 +13,7 @@ import java.util.concurrent.FutureTask;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import synod.shaded.jackson.databind.DeserializationFeature;
 
 /** Runs examples of the help in the working directory, in one JVM. Servers get free ports, and no browser is opened. */
 final class ExampleRunner {
@@ -91,7 +91,7 @@ final class ExampleRunner {
         CommandRun run = CommandRun.of(words(example));
         run.ending(status);
         if (example.endsWith("--json")) {
-            assertThat(new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(run.out())).isNotEmpty();
+            assertThat(Json.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build().readTree(run.out())).isNotEmpty();
         }
     }
 }

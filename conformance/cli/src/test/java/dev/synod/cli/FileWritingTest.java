@@ -3,12 +3,12 @@ package dev.synod.cli;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.synod.files.Json;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceWriter;
 import java.io.File;
@@ -31,7 +31,7 @@ class FileWritingTest {
             "java\\.io\\.(FileOutputStream|FileWriter|PrintWriter|PrintStream|RandomAccessFile)\\.<init>"
                     + "\\(java\\.(io\\.File|lang\\.String)[,)].*",
             "java\\.io\\.File\\.renameTo\\(.*",
-            "com\\.fasterxml\\..*\\.(writeValues?|createGenerator)\\(java\\.io\\.File[,)].*",
+            "synod\\.shaded\\.jackson\\..*\\.(writeValues?|createGenerator)\\(.*java\\.(io\\.File|nio\\.file\\.Path)[,)].*",
             "dev\\.synod\\.trace\\.TraceWriter\\.to\\(.*"));
 
     private static final ArchRule RULE = noClasses()
@@ -67,7 +67,7 @@ class FileWritingTest {
         static void write(Path file) throws IOException {
             Files.writeString(file, "");
             new FileOutputStream(file.toFile()).close();
-            new ObjectMapper().writeValue(new File("out.json"), 1);
+            Json.MAPPER.writeValue(new File("out.json"), 1);
             TraceWriter.to(file, (TraceHeader) null).close();
         }
     }

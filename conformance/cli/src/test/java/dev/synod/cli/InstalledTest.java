@@ -2,9 +2,8 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.audit.Mistakes;
+import dev.synod.files.Json;
 import dev.synod.spec.manifest.ManifestReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** The commands in a directory without specifications, as this module's is, and with a user's own algorithm. */
 class InstalledTest {
@@ -23,7 +23,7 @@ class InstalledTest {
     @Tag("sweep")
     @Test
     void listShowsTheBundledAlgorithmsWithTheirTraces() throws IOException {
-        JsonNode all = new ObjectMapper().readTree(CommandRun.of("list", "--json").ending(0));
+        JsonNode all = Json.MAPPER.readTree(CommandRun.of("list", "--json").ending(0));
 
         assertThat(all).hasSizeGreaterThanOrEqualTo(44).filteredOn(one -> one.get("machine").asBoolean())
                 .allSatisfy(one -> assertThat(one.get("traces").asInt()).isPositive());
@@ -40,9 +40,9 @@ class InstalledTest {
 
     @Test
     void labsAreListedAsJson() throws IOException {
-        JsonNode all = new ObjectMapper().readTree(CommandRun.of("course", "list", "--json").ending(0));
+        JsonNode all = Json.MAPPER.readTree(CommandRun.of("course", "list", "--json").ending(0));
 
-        assertThat(all).filteredOn(lab -> lab.get("name").asText().equals("mutual-exclusion")).singleElement()
+        assertThat(all).filteredOn(lab -> lab.get("name").asString().equals("mutual-exclusion")).singleElement()
                 .satisfies(lab -> assertThat(lab.get("points").asInt()).isEqualTo(100));
     }
 

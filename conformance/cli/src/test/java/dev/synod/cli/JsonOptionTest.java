@@ -2,12 +2,10 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.audit.Audit;
 import dev.synod.audit.Row;
 import dev.synod.audit.Standing;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.DeserializationFeature;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Every command with a verdict prints it as JSON on request. */
 class JsonOptionTest {
@@ -44,7 +44,7 @@ class JsonOptionTest {
         Files.writeString(directory.resolve("Wrong.tla"), "---- MODULE Wrong ----\nInit == x = 1\n====\n");
         JsonNode result = json(1, "parse @Wrong.tla");
 
-        assertThat(result.findValuesAsText("verdict")).containsExactly("failed", "failed");
+        assertThat(result.findValuesAsString("verdict")).containsExactly("failed", "failed");
         assertThat(result.at("/modules/0/location")).hasToString("{\"module\":\"Wrong\",\"line\":2,\"column\":9}");
     }
 
@@ -56,10 +56,10 @@ class JsonOptionTest {
         assertThat(run.get("events").asInt()).isEqualTo(Files.readAllLines(directory.resolve("run.ndjson")).size() - 2);
 
         JsonNode converted = json(1, "convert @run.ndjson --to itf --out @run.itf.json");
-        assertThat(converted.findValuesAsText("verdict")).containsExactly("failed", "diverged");
+        assertThat(converted.findValuesAsString("verdict")).containsExactly("failed", "diverged");
         assertThat(converted.get("file").isNull()).isTrue();
 
-        assertThat(json(1, "report @run.ndjson --out @report").get("verdict").asText()).isEqualTo("failed");
+        assertThat(json(1, "report @run.ndjson --out @report").get("verdict").asString()).isEqualTo("failed");
         assertThat(json(0, "audit chang-roberts --mutant letsSmallerIdentitiesPass").at("/mutants/0/killed").asBoolean()).isTrue();
     }
 
@@ -68,7 +68,7 @@ class JsonOptionTest {
         List<Row> rows = Stream.of(Standing.GOOD, Standing.UNDECIDED, Standing.NOT_RUN)
                 .map(standing -> new Row("model", "text", standing, 12L, null, null, null)).toList();
 
-        assertThat(ResultJson.of(new Audit.Report("lock", rows, List.of())).findValuesAsText("verdict"))
+        assertThat(ResultJson.of(new Audit.Report("lock", rows, List.of())).findValuesAsString("verdict"))
                 .containsExactly("unknown", "ok", "unknown", "skipped");
     }
 
@@ -110,6 +110,6 @@ class JsonOptionTest {
         CommandRun run = CommandRun.of(Stream.of((command + " --json").split(" ", -1)).map(word -> word.replace("@", directory + "/"))
                 .toList());
         run.ending(status);
-        return new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(run.out());
+        return Json.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build().readTree(run.out());
     }
 }

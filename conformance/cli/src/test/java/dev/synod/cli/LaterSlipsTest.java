@@ -2,8 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** An acceptance holds for both model checkers, and excuses no slip that is made later. */
 @NullMarked
@@ -148,8 +148,9 @@ class LaterSlipsTest {
                     """.formatted(name, String.join(", ", kept), String.join(" /\\ ", conjuncts)));
         }
         Map<String, Boolean> found = new HashMap<>();
-        for (JsonNode model : new ObjectMapper().readTree(check("synod", "--json").out()).get("models")) {
-            found.put(model.get("name").asText().replaceFirst(".*/", ""), model.findValuesAsText("id").contains("changed-and-unchanged"));
+        for (JsonNode model : Json.MAPPER.readTree(check("synod", "--json").out()).get("models")) {
+            found.put(model.get("name").asString().replaceFirst(".*/", ""), model.findValuesAsString("id")
+                    .contains("changed-and-unchanged"));
         }
         assertThat(found).as("seed %d", SEED).isEqualTo(expected);
     }

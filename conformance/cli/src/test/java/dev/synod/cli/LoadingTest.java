@@ -3,11 +3,10 @@ package dev.synod.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.audit.mutation.EarlierFindings;
 import dev.synod.audit.mutation.SpecMutant;
 import dev.synod.audit.mutation.SpecMutants;
+import dev.synod.files.Json;
 import dev.synod.junit.model.ModelDriver;
 import dev.synod.junit.model.ModelTest;
 import dev.synod.spec.checks.ModuleChecks;
@@ -23,10 +22,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /** What loading gives the tools besides the ids of {@link EveryEntryPointTest}. */
 class LoadingTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
 
     @TempDir
     private Path folder;
@@ -67,7 +68,7 @@ class LoadingTest {
                     .contains("constant-property", "error", "Gate.cfg", "\"startLine\":2");
             assertThat(folder.resolve("xml").toFile().listFiles()[0]).content().contains("[constant-property]");
         }
-        assertThat(JSON.readTree(synod("replay @run.txt --spec @Gate.tla --cfg @Gate.cfg --json").out()).findValuesAsText("id"))
+        assertThat(JSON.readTree(synod("replay @run.txt --spec @Gate.tla --cfg @Gate.cfg --json").out()).findValuesAsString("id"))
                 .containsExactly("constant-property");
     }
 

@@ -2,8 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.synod.trace.reader.syntax.Nodes;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,15 +51,16 @@ class LogStrengthTest {
 
     /** Returns the findings, apart from the gaps that all these logs have. */
     private List<String> findings(String mapping, String log) throws IOException {
-        return Nodes.values(new ObjectMapper().readTree(replay(mapping, log, "--json").ending(0)).at("/0/findings"))
-                .filter(finding -> !finding.get("id").asText().matches("incomplete-trace|unlogged-.*"))
-                .map(finding -> finding.get("id").asText() + ": " + finding.get("message").asText()).toList();
+        return Json.MAPPER.readTree(replay(mapping, log, "--json").ending(0)).at("/0/findings").valueStream()
+                .filter(finding -> !finding.get("id").asString().matches("incomplete-trace|unlogged-.*"))
+                .map(finding -> finding.get("id").asString() + ": " + finding.get("message").asString()).toList();
     }
 
     private List<String> accepted(String mapping, String log) throws IOException {
-        return Nodes.values(new ObjectMapper().readTree(replay(mapping, log, "--tamper", "--json").ending(0)).at("/tampered/0/fields"))
+        return Json.MAPPER.readTree(replay(mapping, log, "--tamper", "--json").ending(0)).at("/tampered/0/fields").valueStream()
                 .filter(row -> row.get("accepted").asInt() > 0)
-                .map(row -> row.get("action").asText() + " " + row.get("field").asText() + " " + row.get("accepted")).toList();
+                .map(row -> row.get("action").asString() + " " + row.get("field").asString("null") + " " + row.get("accepted"))
+                .toList();
     }
 
     @Test

@@ -2,8 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 class MixedProofsTest {
     @Test
@@ -72,10 +72,10 @@ class MixedProofsTest {
         assertThat(CommandRun.of("prove", module.toString(), "--specs", folder.toString()).ending(1))
                 .containsOnlyOnce("false: the invariant implies x < 3")
                 .contains("Good is proved", "Bad is not proved", "obligations proved");
-        JsonNode json = new ObjectMapper().readTree(
+        JsonNode json = Json.MAPPER.readTree(
                 CommandRun.of("prove", module.toString(), "--specs", folder.toString(), "--json").ending(1));
-        assertThat(json.at("/modules/0/obligations").findValuesAsText("verdict")).containsOnlyOnce("refuted");
-        assertThat(json.at("/modules/0/theorems").findValuesAsText("proved")).endsWith("true", "false");
+        assertThat(json.at("/modules/0/obligations").findValuesAsString("verdict")).containsOnlyOnce("refuted");
+        assertThat(json.at("/modules/0/theorems").findValuesAsString("proved")).endsWith("true", "false");
     }
 
     @Test

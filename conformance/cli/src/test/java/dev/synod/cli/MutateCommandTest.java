@@ -2,8 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 class MutateCommandTest {
     private final StringWriter out = new StringWriter();
@@ -54,9 +54,9 @@ class MutateCommandTest {
                 "--json");
 
         assertThat(status).as("%s%s", out, err).isZero();
-        JsonNode mutant = new ObjectMapper().readTree(out.toString()).path("mutants").path(0);
-        assertThat(mutant.path("side").asText()).isEqualTo("liveness");
-        assertThat(mutant.path("detail").asText()).isEqualTo("answersNothing: expected liveness failure, found success");
+        JsonNode mutant = Json.MAPPER.readTree(out.toString()).path("mutants").path(0);
+        assertThat(mutant.path("side").asString()).isEqualTo("liveness");
+        assertThat(mutant.path("detail").asString()).isEqualTo("answersNothing: expected liveness failure, found success");
     }
 
     @Tag("sweep")
@@ -66,10 +66,10 @@ class MutateCommandTest {
                 "--no-model", "--only", "Next: never LoseSlip(p)", "--only", "TryNewBallot: drop b > lastTried[p]", "--json");
 
         assertThat(status).as("%s%s", out, err).isZero();
-        JsonNode result = new ObjectMapper().readTree(out.toString());
+        JsonNode result = Json.MAPPER.readTree(out.toString());
         assertThat(result.path("good").asBoolean()).isTrue();
         assertThat(result.path("figures").path("spec caught by replay").asInt()).isEqualTo(2);
-        assertThat(result.path("mutants").get(0).path("detail").asText()).startsWith("accepts event ");
-        assertThat(result.path("mutants").get(1).path("detail").asText()).startsWith("rejects ");
+        assertThat(result.path("mutants").get(0).path("detail").asString()).startsWith("accepts event ");
+        assertThat(result.path("mutants").get(1).path("detail").asString()).startsWith("rejects ");
     }
 }

@@ -2,7 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,8 +58,8 @@ class MutateModelsTest {
     private Map<String, String> results(String... options) throws IOException {
         CommandRun run = mutate(Stream.concat(Stream.of("--json"), Stream.of(options)).toArray(String[]::new));
         Map<String, String> results = new TreeMap<>();
-        new ObjectMapper().readTree(run.out()).path("mutants").forEach(row -> results.put(row.get("mutant").asText(),
-                (row.get("kind").asText() + " " + row.get("status").asText() + " " + row.path("by").asText()).strip()));
+        Json.MAPPER.readTree(run.out()).path("mutants").forEach(row -> results.put(row.get("mutant").asString(),
+                (row.get("kind").asString() + " " + row.get("status").asString() + " " + row.path("by").asString()).strip()));
         assertThat(results).as(run.all()).isNotEmpty();
         return results;
     }

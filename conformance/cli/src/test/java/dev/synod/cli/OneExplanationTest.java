@@ -2,9 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.synod.files.Json;
 import dev.synod.junit.Conforms;
 import dev.synod.junit.TraceRecorder;
 import dev.synod.junit.model.ModelBasedTest;
@@ -34,6 +32,8 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
 
 /** One wrong field among 40 records is explained in the same words by every entry point. */
 @Tag("sweep")
@@ -79,7 +79,7 @@ class OneExplanationTest {
                 {"format":"synod-trace/1","spec":"Votes","constants":{},"observed":[],"shared":["votes"],"initial":{"votes":{"#set":[]}}}
                 {"n":1,"node":"a","action":"Vote","state":{"votes":{"#set":%s}}}
                 {"end":true,"events":1}
-                """.formatted(new ObjectMapper().writeValueAsString(votes(ballot)));
+                """.formatted(Json.MAPPER.writeValueAsString(votes(ballot)));
     }
 
     @Test
@@ -107,10 +107,10 @@ class OneExplanationTest {
     @Test
     void onlyJsonHasTheWholeValues() throws IOException {
         assertThat(CommandRun.of("replay", WRONG, "--spec", MODULE).out().lines()).allMatch(line -> line.length() <= 160);
-        JsonNode difference = new ObjectMapper().readTree(CommandRun.of("replay", WRONG, "--spec", MODULE, "--json").out())
+        JsonNode difference = Json.MAPPER.readTree(CommandRun.of("replay", WRONG, "--spec", MODULE, "--json").out())
                 .at("/0/divergence/attempts/0/differences/0");
-        assertThat(difference.get("expected").asText()).contains("slot |-> 1,", "slot |-> 40,");
-        assertThat(difference.get("logged").asText()).contains("slot |-> 1,", "slot |-> 40,");
+        assertThat(difference.get("expected").asString()).contains("slot |-> 1,", "slot |-> 40,");
+        assertThat(difference.get("logged").asString()).contains("slot |-> 1,", "slot |-> 40,");
     }
 
     @ParameterizedTest

@@ -2,7 +2,6 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /** Files and layouts as Apalache, the Toolbox and other people's repositories have them. */
 @NullMarked
@@ -167,7 +167,7 @@ class OtherToolsFilesTest {
         List<String> texts = List.of(printable, "(* *) *) \\* (*", "\n====\n----\n", "---- MODULE M ----", "\\", "`", "\u007f", "\0",
                 "\u00e9");
         for (String text : texts) {
-            String quoted = TextNode.valueOf(text).toString();
+            String quoted = StringNode.valueOf(text).toString();
             Path trace = write("run.ndjson", """
                     {"format":"synod-trace/1","spec":"Desk","constants":{"Clerk":{"#set":[%1$s]}},"observed":[],"source":{%1$s:%1$s}}
                     {"n":1,"node":%1$s,"action":"Take","args":{"c":%1$s}}

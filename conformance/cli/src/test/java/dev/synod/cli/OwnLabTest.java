@@ -2,8 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** A teacher makes a lab of a module and a configuration, with nothing else. */
 @Tag("sweep")
@@ -67,7 +67,7 @@ class OwnLabTest {
         JsonNode grade = graded("< Seats", "< 2");
 
         assertThat(grade.at("/criteria/0/points")).isEqualTo(grade.at("/criteria/0/maximum"));
-        assertThat(grade.at("/criteria/1/feedback/0").asText()).contains("Fits is violated");
+        assertThat(grade.at("/criteria/1/feedback/0").asString()).contains("Fits is violated");
         assertThat(grade.at("/criteria/0/feedback").toString()).containsOnlyOnce("are not graded");
     }
 
@@ -75,7 +75,7 @@ class OwnLabTest {
     void aSolutionThatIsUnsafeOnlyWithMoreGuestsIsFoundOut() throws IOException {
         JsonNode grade = graded("< Seats", "< Seats + (IF Cardinality({h \\in Guest : at[h] = \"door\"}) > 2 THEN 1 ELSE 0)");
 
-        assertThat(grade.at("/criteria/1/feedback/0").asText()).contains("Fits is violated");
+        assertThat(grade.at("/criteria/1/feedback/0").asString()).contains("Fits is violated");
         assertThat(grade.at("/criteria/4/feedback").toString()).contains("Seats=1");
     }
 
@@ -88,7 +88,7 @@ class OwnLabTest {
     void aSolutionThatStarvesOneGuestIsLimited() throws IOException {
         JsonNode grade = graded("< Seats", "< Seats /\\ g # (CHOOSE h \\in Guest : TRUE)");
 
-        assertThat(grade.at("/criteria/2/feedback/0").asText()).contains("Admitted is violated");
+        assertThat(grade.at("/criteria/2/feedback/0").asString()).contains("Admitted is violated");
         assertThat(grade.get("points").asInt()).isLessThan(50);
     }
 
@@ -153,7 +153,7 @@ class OwnLabTest {
         Path submission = Files.createTempDirectory(folder, "submission");
         Files.writeString(submission.resolve("Solution.tla"), ROOM.replace("MODULE Room", "MODULE Solution").replace("RoomSpec", "Spec")
                 .replace(text, replacement).replace("====", "Mapping == [at |-> at]\n===="));
-        return new ObjectMapper().readTree(CommandRun.of(
+        return Json.MAPPER.readTree(CommandRun.of(
                 List.of("grade", submission, "--lab", "room", "--labs", folder.resolve("labs"), "--specs", SPECS, "--json")).ending(1));
     }
 }

@@ -2,8 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.spec.pluscal.PlusCalModule;
 import dev.synod.spec.pluscal.Renewal;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** What the commands say about an algorithm in a module that the model extends. */
 class PlusCalCommandTest {
@@ -105,8 +105,8 @@ class PlusCalCommandTest {
         write("count := tmp + 1", "SPECIFICATION Spec INVARIANT Correct");
         assertThat(printed(engine, 1)).contains("comment No update is lost.", "cause Counter.tla:7:50 count = 2",
                 "Counter.tla:12:3 (label Get, process thread)", "Counter.tla:13:3 (label Inc, process thread)");
-        JsonNode step = new ObjectMapper().readTree(check(engine, "--json").out()).at("/models/0/behaviour/1");
-        assertThat(step.get("location").asText()).isEqualTo("Counter.tla:35:14");
+        JsonNode step = Json.MAPPER.readTree(check(engine, "--json").out()).at("/models/0/behaviour/1");
+        assertThat(step.get("location").asString()).isEqualTo("Counter.tla:35:14");
         assertThat(step.get("pluscal").toString()).contains("\"line\":12", "\"label\":\"Get\"", "\"process\":\"thread\"");
     }
 
@@ -116,7 +116,7 @@ class PlusCalCommandTest {
     void errorsAreInTheAlgorithm(String engine) throws IOException {
         write("count := cuont + 1", "SPECIFICATION Spec");
         assertThat(printed(engine, 2)).contains("at Counter.tla:14:14 (label Inc, process thread)");
-        JsonNode error = new ObjectMapper().readTree(check(engine, "--json").out()).at("/models/0/findings/0");
+        JsonNode error = Json.MAPPER.readTree(check(engine, "--json").out()).at("/models/0/findings/0");
         assertThat(List.of(error.get("line").asInt(), error.at("/pluscal/line").asInt())).containsExactly(41, 14);
         assertThat(CommandRun.of(List.of("eval", "count", folder.resolve("MC.tla"))).ending(2)).contains("Counter.tla:14:14");
         write("count := tmp +", "SPECIFICATION Spec");

@@ -2,9 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +10,8 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.DeserializationFeature;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** With {@code --json}, the whole output of {@code prove} is one JSON object. */
 @NullMarked
@@ -31,15 +31,15 @@ class ProofJsonTest {
         CommandRun run = CommandRun.of("prove", module.toString(), "--specs", folder.toString(), "--json", option);
         run.ending(status);
         // A slow search reports its progress on the standard error stream.
-        return new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(run.out());
+        return Json.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build().readTree(run.out());
     }
 
     @Test
     void aCounterexampleHasItsStates() throws IOException {
         JsonNode result = prove(1, "Invariant == x # 11 THEOREM Spec => []Invariant", "--refute");
 
-        assertThat(result.get("verdict").asText()).isEqualTo("refuted");
-        assertThat(result.at("/modules/0/obligations/0/counterexample/before/x").asText()).isEqualTo("9");
+        assertThat(result.get("verdict").asString()).isEqualTo("refuted");
+        assertThat(result.at("/modules/0/obligations/0/counterexample/before/x").asString()).isEqualTo("9");
     }
 
     @Tag("sweep")
@@ -47,8 +47,8 @@ class ProofJsonTest {
     void aCounterexampleHasTheClauseThatExcludesIt() throws IOException {
         JsonNode exclusion = prove(1, "Invariant == x # 1 THEOREM Spec => []Invariant", "--refute").at("/modules/0/exclusions/0");
 
-        assertThat(exclusion.get("neverReached").asText()).isEqualTo("0 > x");
-        assertThat(exclusion.get("conjecture").asText()).isEqualTo("0 <= x");
+        assertThat(exclusion.get("neverReached").asString()).isEqualTo("0 > x");
+        assertThat(exclusion.get("conjecture").asString()).isEqualTo("0 <= x");
     }
 
     @Tag("sweep")
@@ -57,7 +57,7 @@ class ProofJsonTest {
         JsonNode module = prove(0, "Invariant == x \\in Nat /\\ \\E y : y = x THEOREM Spec => []Invariant", "--kernel-only")
                 .at("/modules/0");
 
-        assertThat(module.get("verdict").asText()).isEqualTo("proved");
+        assertThat(module.get("verdict").asString()).isEqualTo("proved");
         assertThat(module.get("findings").toString()).contains("unchecked-definedness");
     }
 
@@ -73,10 +73,10 @@ class ProofJsonTest {
     @Tag("sweep")
     @Test
     void theOtherModesHaveTheirResults() throws IOException {
-        assertThat(prove(0, "THEOREM 1 < 2 OBVIOUS", "--kernel-only").at("/modules/0/theorems/0/leaves/0/status").asText())
+        assertThat(prove(0, "THEOREM 1 < 2 OBVIOUS", "--kernel-only").at("/modules/0/theorems/0/leaves/0/status").asString())
                 .isEqualTo("proved");
         assertThat(prove(0, "THEOREM Spec => [](x >= 0)", "--suggest").at("/modules/0/suggestion/added")).hasSize(1);
-        assertThat(prove(0, "Invariant == x >= 0 THEOREM Spec => []Invariant", "--needed").at("/modules/0/needed/0/without").asText())
+        assertThat(prove(0, "Invariant == x >= 0 THEOREM Spec => []Invariant", "--needed").at("/modules/0/needed/0/without").asString())
                 .isEqualTo("refuted");
         assertThat(CommandRun.of("prove", "--json", "--watch").ending(2)).contains("--watch");
     }

@@ -2,8 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** A failed proof names its real cause, and a successful one says what it has proved. */
 @NullMarked
@@ -151,7 +151,7 @@ class ProofMessagesTest {
 
         assertThat(prove(counter, 0)).contains("Hints, which are not checked and prove nothing: Stays",
                 "provided that N is an integer:", "First == Spec => Invariant");
-        JsonNode module = new ObjectMapper().readTree(prove(counter, 0, "--json")).at("/modules/0");
+        JsonNode module = Json.MAPPER.readTree(prove(counter, 0, "--json")).at("/modules/0");
         assertThat(module.get("hints")).hasToString("[\"Stays\"]");
         assertThat(module.at("/theorems/1/provisos")).hasToString("[\"N is an integer\"]");
     }

@@ -2,7 +2,6 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.check.WorkFiles;
 import dev.synod.spec.cache.ProofResults;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** A student edits a proof while {@code synod prove --watch} runs. */
 class ProofWatchTest {
@@ -47,8 +47,8 @@ class ProofWatchTest {
         try {
             assertThat(next(watch)).contains("Sum is not proved", "n = 0").doesNotContain("not tried again");
             JsonNode theorem = new ProofResults(WorkFiles.defaultFolder(specs)).outline(module).orElseThrow().get(0);
-            assertThat(theorem.findValuesAsText("status")).containsExactly("WRONG", "WRONG", "PROVED");
-            assertThat(theorem.findValuesAsText("text")).containsExactlyElementsOf(PROOF.lines().skip(3).limit(3).toList());
+            assertThat(theorem.findValuesAsString("status")).containsExactly("WRONG", "WRONG", "PROVED");
+            assertThat(theorem.findValuesAsString("text")).containsExactlyElementsOf(PROOF.lines().skip(3).limit(3).toList());
             assertThat(theorem.at("/steps/0/details").toString()).contains("counterexample", "n = 0");
             assertThat(theorem.at("/steps/1/details").toString()).contains("to show", "n + 1 > 0");
 

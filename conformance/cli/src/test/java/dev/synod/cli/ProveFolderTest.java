@@ -2,9 +2,8 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.check.WorkFiles;
+import dev.synod.files.Json;
 import dev.synod.spec.cache.ProofResults;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Every module of a folder that has a proof is checked, and only what the kernel confirms is called proved. */
 @NullMarked
@@ -77,8 +77,8 @@ class ProveFolderTest {
         assertThat(prove(3, "--time-limit", "2s")).contains("Absent is unconfirmed", "unknown: the kernel confirms",
                 "[unconfirmed-proof]").doesNotContain("proved");
         assertThat(new ProofResults(WorkFiles.defaultFolder(folder)).of(module)).isEqualTo(ProofResults.Result.UNCONFIRMED);
-        JsonNode json = new ObjectMapper().readTree(prove(3, "--json"));
-        assertThat(Stream.of("/verdict", "/modules/0/verdict", "/modules/0/theorems/0/leaves/0/status").map(key -> json.at(key).asText()))
+        JsonNode json = Json.MAPPER.readTree(prove(3, "--json"));
+        assertThat(Stream.of("/verdict", "/modules/0/verdict", "/modules/0/theorems/0/leaves/0/status").map(key -> json.at(key).asString()))
                 .containsExactly("unknown", "unknown", "unconfirmed");
         assertThat(json.at("/modules/0/theorems/0/proved").asBoolean()).isFalse();
     }

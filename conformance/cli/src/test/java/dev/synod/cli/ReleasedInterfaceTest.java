@@ -2,8 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.spec.finding.FindingKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,11 +23,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /** The commands, options, JSON keys and finding ids of the releases stay. */
 @Tag("core")
 class ReleasedInterfaceTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     private static final Pattern WRITTEN_KEY = Pattern.compile("\\.(?:put|putArray|putObject|putNull|putPOJO|set)\\(\\s*(\"\\w+\")");
     /** The sources of the releases that write JSON which is too slow to produce in a test. */
     private static final Set<String> WRITERS = Set.of("ValenceJson.java", "ExplorationJson.java", "MutationJson.java",

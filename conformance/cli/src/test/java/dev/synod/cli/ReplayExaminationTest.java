@@ -3,8 +3,7 @@ package dev.synod.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** {@code synod replay} with properties, coverage, known divergences, and shrinking. */
 class ReplayExaminationTest {
@@ -101,11 +101,11 @@ class ReplayExaminationTest {
                 "warning   the property Live is not checked", "rerun     synod replay " + trace + " --model MCStack");
         CommandRun invariant = synod(trace, "--invariant", "Short", "--json");
         assertThat(invariant.status()).isEqualTo(1);
-        JsonNode json = new ObjectMapper().readTree(invariant.out());
-        assertThat(json.at("/0/verdict").asText()).isEqualTo("violated");
-        assertThat(json.at("/0/violations/0/property").asText()).isEqualTo("Short");
+        JsonNode json = Json.MAPPER.readTree(invariant.out());
+        assertThat(json.at("/0/verdict").asString()).isEqualTo("violated");
+        assertThat(json.at("/0/violations/0/property").asString()).isEqualTo("Short");
         assertThat(json.at("/0/violations/0/event/n").asInt()).isEqualTo(3);
-        assertThat(json.at("/0/violations/0/after/s").asText()).isEqualTo("<<1, 2, 3>>");
+        assertThat(json.at("/0/violations/0/after/s").asString()).isEqualTo("<<1, 2, 3>>");
         assertThat(synod(trace("three", 1, 2, 3), "--model", "MCStack", "--property", "Slow").status()).isZero();
         assertThat(synod(trace, "--invariant", "Shor").status()).isEqualTo(2);
         CommandRun none = synod(trace, "--model", "MCNone");
@@ -134,7 +134,7 @@ class ReplayExaminationTest {
         assertThat(low.out()).contains("too low").contains("75.5 %");
         CommandRun both = synod(one, all, "--coverage-threshold", "100", "--json");
         assertThat(both.status()).isZero();
-        JsonNode json = new ObjectMapper().readTree(both.out());
+        JsonNode json = Json.MAPPER.readTree(both.out());
         assertThat(json.at("/coverage/0/taken").asInt()).isEqualTo(4);
         assertThat(json.at("/results/0/coverage/taken").asInt()).isEqualTo(3);
         // What is not accepted covers nothing.
@@ -165,8 +165,8 @@ class ReplayExaminationTest {
         assertThat(other.out()).contains("the trace leaves the specification", "known.json:1: no trace has this divergence");
         CommandRun unused = synod(trace("good", 1), bad, "--known-divergences", known(""), "--json");
         assertThat(unused.status()).isZero();
-        JsonNode json = new ObjectMapper().readTree(unused.out());
-        assertThat(json.at("/results/1/verdict").asText()).isEqualTo("known");
+        JsonNode json = Json.MAPPER.readTree(unused.out());
+        assertThat(json.at("/results/1/verdict").asString()).isEqualTo("known");
         assertThat(json.at("/unusedKnown").isEmpty()).isTrue();
         CommandRun good = synod(folder.resolve("good.ndjson"), "--known-divergences", known(""));
         assertThat(good.status()).isEqualTo(1);
@@ -248,7 +248,7 @@ class ReplayExaminationTest {
         Path trace = trace("five", 1, 2, -1, -2, 3, 4, 5, -3);
         CommandRun result = synod(trace, "--invariant", "Short", "--minimise", "--json");
         assertThat(result.status()).isEqualTo(1);
-        JsonNode json = new ObjectMapper().readTree(result.out());
+        JsonNode json = Json.MAPPER.readTree(result.out());
         assertThat(json.at("/minimised/0/from").asInt()).isEqualTo(8);
         assertThat(synod(folder.resolve("five.min.ndjson"), "--invariant", "Short").status()).isEqualTo(1);
         assertThat(synod(folder.resolve("five.min.ndjson")).status()).isZero();

@@ -2,8 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.spec.text.Words;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** What the command says and what its exit status tells; the page itself is looked at in the module of the report. */
 class ReportCommandTest {
@@ -42,7 +42,7 @@ class ReportCommandTest {
         String page = Files.readString(folder.resolve("index.html"));
         String begin = "id=\"data\">";
         int from = page.indexOf(begin) + begin.length();
-        return new ObjectMapper().readTree(page.substring(from, page.indexOf("</script>", from)));
+        return Json.MAPPER.readTree(page.substring(from, page.indexOf("</script>", from)));
     }
 
     @ParameterizedTest
@@ -57,7 +57,7 @@ class ReportCommandTest {
         assertThat(out.toString()).startsWith("report: ").endsWith("index.html, 1 trace" + System.lineSeparator());
         JsonNode shown = data().get("traces").get(0);
         assertThat(shown.get("given").asBoolean()).isTrue();
-        assertThat(shown.get("result").get("verdict").asText()).isEqualTo(verdict);
+        assertThat(shown.get("result").get("verdict").asString()).isEqualTo(verdict);
         assertThat(err.toString()).doesNotContain("\tat ");
     }
 
@@ -79,7 +79,7 @@ class ReportCommandTest {
         assertThat(report("--cfg", cfg.toString(), "--allow-java", "IOUtils", TRACES + "/paxos/synod/forged-message.ndjson")).isEqualTo(1);
         assertThat(data().get("algorithms")).isEmpty();
         assertThat(data().get("traces")).hasSize(1);
-        assertThat(data().at("/traces/0/again").asText()).contains(" --cfg " + Words.shell(cfg), " --specs ", " --allow-java IOUtils");
+        assertThat(data().at("/traces/0/again").asString()).contains(" --cfg " + Words.shell(cfg), " --specs ", " --allow-java IOUtils");
     }
 
     @Tag("sweep")
@@ -124,7 +124,7 @@ class ReportCommandTest {
     private String proofBadge(Path specs, int status) throws IOException {
         assertThat(CommandRun.of(out, err, List.of("report", "--specs", specs.toString(), "--out", folder.toString(), "--traces",
                 folder.toString())).status()).as(err.toString()).isEqualTo(status);
-        String result = data().at("/algorithms/0/proofs/0/result").asText();
+        String result = data().at("/algorithms/0/proofs/0/result").asString();
         assertThat(data().at("/algorithms/0/proof").asBoolean()).isEqualTo(result.equals("PROVED"));
         return result;
     }
@@ -141,7 +141,7 @@ class ReportCommandTest {
         Files.copy(Path.of(TRACES, "paxos", "synod", "forged-message.ndjson"), mine.resolve("first.ndjson"));
         Files.copy(Path.of(TRACES, "paxos", "synod", "calm.ndjson"), folder.resolve("second.ndjson"));
         assertThat(report()).isEqualTo(1);
-        assertThat(data().get("traces").findValuesAsText("name")).containsExactly("first.ndjson", "second.ndjson");
+        assertThat(data().get("traces").findValuesAsString("name")).containsExactly("first.ndjson", "second.ndjson");
         Files.writeString(mine.resolve("verdicts.json"), "{\"first.ndjson\": {\"verdict\": \"diverged\"}}");
         assertThat(report()).isZero();
         assertThat(report("--algorithm", "chang-roberts")).isZero();

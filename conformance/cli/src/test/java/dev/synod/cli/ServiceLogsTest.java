@@ -2,7 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ class ServiceLogsTest {
         assertThat(out.lines().findFirst().orElseThrow()).contains("[id=7 #2]:9002: the trace leaves");
         assertThat(out).contains("3000 ok, 1 diverged", "3001 lines").containsOnlyOnce("it does not log phase");
         assertThat(out.lines()).hasSizeLessThan(20);
-        assertThat(new ObjectMapper().readTree(replay(BY_ID, log, "--json").ending(1))).hasSize(3_001);
+        assertThat(Json.MAPPER.readTree(replay(BY_ID, log, "--json").ending(1))).hasSize(3_001);
     }
 
     @Test

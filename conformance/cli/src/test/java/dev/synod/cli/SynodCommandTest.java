@@ -2,10 +2,9 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.cli.help.HelpPage;
 import dev.synod.cli.options.SynodVersion;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Runs the command line in this process, as a user would type it. */
 class SynodCommandTest {
@@ -114,9 +114,9 @@ class SynodCommandTest {
     @Test
     void jsonIsAllThereIsOnStandardOutput() throws IOException {
         assertThat(synod("check", specs(), "--model", "clock/Broken", "--json")).isZero();
-        JsonNode json = new ObjectMapper().readTree(out.toString());
+        JsonNode json = Json.MAPPER.readTree(out.toString());
         assertThat(json.get("models")).hasSize(1);
-        assertThat(json.get("models").get(0).get("verdict").asText()).isEqualTo("AS_EXPECTED");
+        assertThat(json.get("models").get(0).get("verdict").asString()).isEqualTo("AS_EXPECTED");
         assertThat(json.get("models").get(0).get("behaviour")).hasSize(6);
         assertThat(err.toString()).isEmpty();
     }
@@ -223,8 +223,8 @@ class SynodCommandTest {
 
         out.getBuffer().setLength(0);
         assertThat(synod("list", "--specs", specs(), "--traces", traces, "--json")).isZero();
-        JsonNode json = new ObjectMapper().readTree(out.toString());
-        assertThat(json.get(0).get("name").asText()).isEqualTo("clock");
+        JsonNode json = Json.MAPPER.readTree(out.toString());
+        assertThat(json.get(0).get("name").asString()).isEqualTo("clock");
         assertThat(json.get(0).get("deep").asInt()).isEqualTo(1);
     }
 

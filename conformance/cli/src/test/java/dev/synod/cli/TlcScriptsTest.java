@@ -2,8 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** {@code synod tlc} under scripts and editors that were written for current TLC. */
 class TlcScriptsTest {
@@ -103,9 +103,9 @@ class TlcScriptsTest {
         Path file = folder.resolve("trace.json");
         tlc("SPECIFICATION Spec PROPERTY Stays", "--engine", "synod", "-tool", "-dumpTrace", "json", file).ending(13);
 
-        JsonNode dump = new ObjectMapper().readTree(file.toFile()).get("counterexample");
+        JsonNode dump = Json.MAPPER.readTree(file.toFile()).get("counterexample");
         assertThat(dump.get("state")).hasToString("[[1,{\"x\":0}],[2,{\"x\":1}],[3,{\"x\":2}]]");
-        assertThat(dump.at("/action/2/1/name").asText()).isEqualTo("Up");
+        assertThat(dump.at("/action/2/1/name").asString()).isEqualTo("Up");
         assertThat(dump.at("/action/2/2")).isEqualTo(dump.at("/state/0"));
     }
 

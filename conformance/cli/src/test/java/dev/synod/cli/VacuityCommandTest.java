@@ -2,7 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -76,7 +76,7 @@ class VacuityCommandTest {
         Path sarif = folder.resolve("out.sarif");
         assertThat(check("--strict", "--sarif", sarif).ending(1)).contains(DEAD, "synod: accept dead-action Spill `level > 3`: REASON",
                 "--strict");
-        assertThat(new ObjectMapper().readTree(sarif.toFile()).findValuesAsText("ruleId")).containsExactly("dead-action");
+        assertThat(Json.MAPPER.readTree(sarif.toFile()).findValuesAsString("ruleId")).containsExactly("dead-action");
         check("--strict", "--no-vacuity").ending(2);
     }
 

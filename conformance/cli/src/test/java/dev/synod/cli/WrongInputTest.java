@@ -106,7 +106,7 @@ class WrongInputTest {
         String out = CommandRun.of(Stream.of(command.split(" +")).map(word -> word.replace("@", folder.toString())).toList())
                 .ending(ExitCode.UNUSABLE.status());
 
-        assertThat(out).contains(expected).doesNotContain("Exception", "fasterxml", "picocli");
+        assertThat(out).contains(expected).doesNotContain("Exception", "jackson", "picocli");
         assertThat(List.of(out.split("\n"))).hasSizeLessThan(8);
     }
 }

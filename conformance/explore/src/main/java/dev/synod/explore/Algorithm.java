@@ -1,6 +1,5 @@
 package dev.synod.explore;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.Mutant;
 import dev.synod.spec.manifest.ExpectedResult;
@@ -18,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import synod.shaded.jackson.annotation.JsonIgnore;
 
 /**
  * The parts of an algorithm that a project has: modules, models, a machine, traces.

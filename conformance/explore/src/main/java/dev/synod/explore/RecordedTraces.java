@@ -1,8 +1,6 @@
 package dev.synod.explore;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.result.Attempt;
 import dev.synod.replay.result.ReplayResult;
@@ -10,7 +8,6 @@ import dev.synod.replay.result.Verdict;
 import dev.synod.spec.manifest.LocatedJson;
 import dev.synod.spec.text.OneLineNames;
 import dev.synod.spec.text.UnusableInputException;
-import dev.synod.trace.reader.syntax.Nodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,6 +21,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /**
  * Recorded traces, good ones and bad ones, each with the verdict that it must get.
@@ -36,7 +36,7 @@ public final class RecordedTraces {
     /** The name of the file that says what is expected of a folder's traces. */
     public static final String EXPECTATIONS = "verdicts.json";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     private static final Set<String> KEYS = Set.of("verdict", "event", "action", "false", "about");
     private static final Set<String> WORDS = Set.of("ok", "incomplete", "diverged", "unknown", "malformed");
 
@@ -119,12 +119,12 @@ public final class RecordedTraces {
         Path file = folder.resolve(EXPECTATIONS);
         Map<String, Expectation> expectations = new LinkedHashMap<>();
         try {
-            JsonNode root = JSON.readTree(file.toFile());
+            JsonNode root = JSON.readTree(Files.readAllBytes(file));
             if (root == null || !root.isObject()) {
                 throw unusable(file, "no object", "{\"TRACE.ndjson\":{\"verdict\":...},...}", "correct the file");
             }
-            Nodes.properties(root).forEach(e -> expectations.put(e.getKey(), expectation(file, e.getKey(), e.getValue())));
-        } catch (JsonProcessingException e) {
+            root.properties().forEach(e -> expectations.put(e.getKey(), expectation(file, e.getKey(), e.getValue())));
+        } catch (JacksonException e) {
             throw new UnusableInputException(file + ":" + e.getLocation().getLineNr() + ":" + e.getLocation().getColumnNr(),
                     "no JSON (" + LocatedJson.problem(e) + ")", "an object of expectations", "correct the file");
         } catch (IOException e) {
@@ -160,23 +160,23 @@ public final class RecordedTraces {
         if (!node.isObject()) {
             throw unusable(file, "no object for " + name, "{\"verdict\":...}", "correct the entry");
         }
-        node.fieldNames().forEachRemaining(key -> {
+        node.propertyNames().forEach(key -> {
             if (!KEYS.contains(key)) {
                 throw unusable(file, "the key \"" + key + "\" for " + name,
                         String.join(", ", KEYS.stream().sorted().toList()), "correct the key");
             }
         });
-        String verdict = node.path("verdict").asText();
+        String verdict = node.path("verdict").asString("");
         if (!WORDS.contains(verdict)) {
             throw unusable(file, "the verdict \"" + verdict + "\" for " + name,
                     "one of " + String.join(", ", WORDS.stream().sorted().toList()), "correct the entry");
         }
-        return new Expectation(verdict, node.has("event") ? node.get("event").asLong() : null,
+        return new Expectation(verdict, node.has("event") ? node.get("event").asLong(0) : null,
                 text(node, "action"), text(node, "false"), text(node, "about"));
     }
 
     private static String text(JsonNode node, String key) {
-        return node.has(key) ? node.get(key).asText() : null;
+        return node.has(key) ? node.get(key).asString("") : null;
     }
 
     /** Returns how a result differs from what is expected, or null if it does not. */

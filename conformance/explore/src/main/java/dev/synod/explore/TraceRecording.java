@@ -1,8 +1,7 @@
 package dev.synod.explore;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.explore.RecordedTraces.Expectation;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import dev.synod.files.TemporaryFiles;
 import dev.synod.recordings.Recordings;
@@ -22,13 +21,15 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * Records the traces of an algorithm anew, and writes which verdict each gets. Who records looks at every verdict and
  * commits only what they understand: what the replay says now is what later replays are held to.
  */
 public final class TraceRecording {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     private static final String EXTENSION = ".ndjson";
 
     private TraceRecording() {}

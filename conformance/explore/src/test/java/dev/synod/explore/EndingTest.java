@@ -142,7 +142,7 @@ class EndingTest {
         assertThat(String.join("\n", TraceText.of(result, "again")))
                 .contains("the code failed after " + run.events() + " events")
                 .contains("because   java.lang.ArithmeticException: three");
-        assertThat(TraceJson.of(result, false).path("failure").path("action").asText()).startsWith("Step(");
+        assertThat(TraceJson.of(result, false).path("failure").path("action").asString()).startsWith("Step(");
 
         Conformance.Report report = new Conformance(throwing, specs())
                 .check(List.of(new Schedule(2, FaultPlan.NONE, "counts", 1, 100)), done -> {});

@@ -1,9 +1,6 @@
 package dev.synod.junit;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import dev.synod.trace.TraceHeader;
 import java.io.IOException;
@@ -15,11 +12,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Writes {@link Conforms#atRest} into a trace, so that {@code synod replay} repeats the check on a trace that was kept. */
 @NullMarked
 final class RestClaim {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
 
     private RestClaim() {
     }
@@ -31,7 +32,7 @@ final class RestClaim {
             lines.removeIf(String::isBlank);
             if (lines.size() < 2 || !(JSON.readTree(lines.get(0)) instanceof ObjectNode header)
                     || !(JSON.readTree(lines.get(lines.size() - 1)) instanceof ObjectNode footer)
-                    || !header.path("format").asText().equals(TraceHeader.FORMAT) || !footer.path("end").asBoolean()) {
+                    || !header.path("format").asString("").equals(TraceHeader.FORMAT) || !footer.path("end").asBoolean(false)) {
                 return false;
             }
             JsonNode source = header.path("source");
@@ -43,7 +44,7 @@ final class RestClaim {
             lines.set(lines.size() - 1, footer.toString());
             OutputFile.writeString(file, String.join("\n", lines) + "\n");
             return true;
-        } catch (JsonProcessingException | CharacterCodingException | NoSuchFileException e) {
+        } catch (JacksonException | CharacterCodingException | NoSuchFileException e) {
             return false;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,21 +1,22 @@
 package dev.synod.maven;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.check.ModelVerdict;
 import dev.synod.check.report.JUnitXml;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.SerializationFeature;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Joins the reports of several checks into the one that a single check of all their models would have written. */
 @NullMarked
 final class MergedReports {
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+    private static final ObjectMapper JSON = Json.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
     private MergedReports() {
     }
@@ -27,8 +28,8 @@ final class MergedReports {
         long millis = 0;
         for (String text : parts) {
             JsonNode part = JSON.readTree(text);
-            verdicts.add(ModelVerdict.valueOf(part.path("verdict").asText()));
-            millis += part.path("millis").asLong();
+            verdicts.add(ModelVerdict.valueOf(part.path("verdict").asString("")));
+            millis += part.path("millis").asLong(0);
             part.path("models").forEach(models::add);
         }
         merged.put("verdict", ModelVerdict.gravest(verdicts).name()).put("millis", millis).set("models", models);
@@ -50,7 +51,7 @@ final class MergedReports {
                 }
             }
             run.path("results").forEach(results::add);
-            if (!run.at("/invocations/0/executionSuccessful").asBoolean()) {
+            if (!run.at("/invocations/0/executionSuccessful").asBoolean(false)) {
                 invocation.put("executionSuccessful", false);
             }
         }

@@ -1,16 +1,10 @@
 package dev.synod.replay;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.synod.trace.Printable;
 import dev.synod.trace.reader.EditableRun;
 import dev.synod.trace.reader.syntax.BareWord;
 import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.LogSyntax;
-import dev.synod.trace.reader.syntax.Nodes;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -24,6 +18,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.BooleanNode;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /**
  * Draws changes to the steps of some runs. It takes each field of each kind of line in turn, so that rare lines are tried too.
@@ -75,19 +74,19 @@ public final class Changes {
         if (site.run().fixed().contains(site.at())) {
             return;
         }
-        for (Map.Entry<String, JsonNode> e : Nodes.properties(value)) {
-            JsonPointer at = Nodes.below(site.at(), e.getKey());
+        for (Map.Entry<String, JsonNode> e : value.properties()) {
+            JsonPointer at = site.at().appendProperty(e.getKey());
             collect(new Site(site.run(), site.step(), at), field + at.last(), e.getValue());
         }
         for (int i = 0; value.isArray() && i < value.size(); i++) {
-            collect(new Site(site.run(), site.step(), Nodes.below(site.at(), Integer.toString(i))), field + "/*", value.get(i));
+            collect(new Site(site.run(), site.step(), site.at().appendProperty(Integer.toString(i))), field + "/*", value.get(i));
         }
         if (value.isValueNode() || value.isArray() && !value.isEmpty()) {
             offer(site, field);
         }
         Set<String> known = strings.computeIfAbsent(field, none -> new LinkedHashSet<>());
-        if (value.isTextual() && known.size() < MOST_VALUES) {
-            known.add(value.textValue());
+        if (value.isString() && known.size() < MOST_VALUES) {
+            known.add(value.stringValue());
         }
     }
 
@@ -151,12 +150,13 @@ public final class Changes {
             return JsonTrees.NODES.numberNode(Double.isFinite(value.doubleValue()) ? value.decimalValue().add(BigDecimal.ONE)
                     : BigDecimal.ONE);
         }
-        List<String> others = strings.getOrDefault(field, Set.of()).stream().filter(other -> !other.equals(value.textValue())).toList();
+        List<String> others = strings.getOrDefault(field, Set.of()).stream().filter(other -> !other.equals(value.stringValue(null)))
+                .toList();
         if (value.isNull() && others.isEmpty()) {
             return JsonTrees.integer(BigInteger.ONE);
         }
-        String text = others.isEmpty() ? invented(value.asText()) : others.get(random.nextInt(others.size()));
-        return value instanceof BareWord ? new BareWord(text) : new TextNode(text);
+        String text = others.isEmpty() ? invented(value.asString("")) : others.get(random.nextInt(others.size()));
+        return value instanceof BareWord ? new BareWord(text) : new StringNode(text);
     }
 
     private static String invented(String text) {

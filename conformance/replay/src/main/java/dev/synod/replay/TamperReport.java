@@ -1,8 +1,5 @@
 package dev.synod.replay;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.spec.text.Words;
 import dev.synod.trace.Printable;
 import dev.synod.trace.reader.EditableRun;
@@ -14,6 +11,9 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Counts the changes to a log that are still accepted, by action and field. */
 @NullMarked

@@ -1,10 +1,7 @@
 package dev.synod.replay;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.synod.files.FileNames;
+import dev.synod.files.Json;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
@@ -33,11 +30,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.MissingNode;
 
 /** Finds the traces in a folder by their names and first lines, and names the files that it leaves out. */
 @NullMarked
 final class TraceFiles {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     private static final int PREFIX = 1 << 16;
     private static final int MOST_NAMED = 10;
     /** A rotated or compressed log is a trace, too. */
@@ -80,7 +81,7 @@ final class TraceFiles {
                         unread.add(file);
                         if (mapping != null && !states && hasEvent(file, lines, mapping)) {
                             endingsOfLogs.add(ending(file));
-                        } else if (parsed(String.join("\n", lines)).isContainerNode() && name.endsWith(".json")) {
+                        } else if (parsed(String.join("\n", lines)).isContainer() && name.endsWith(".json")) {
                             documents.add(file);
                         } else if (lines.stream().anyMatch(line -> line.startsWith("{"))) {
                             brokenJson.add(file);
@@ -148,7 +149,7 @@ final class TraceFiles {
     }
 
     private static boolean isTrace(List<String> lines, boolean mapped, boolean states) {
-        String format = lines.isEmpty() ? "" : parsed(lines.get(0)).path("format").asText();
+        String format = lines.isEmpty() ? "" : parsed(lines.get(0)).path("format").asString("");
         if (format.startsWith("synod-")) {
             return format.startsWith("synod-trace/");
         } else if (!mapped || lines.stream().anyMatch(line -> line.contains("\"synod-mapping/"))) {
@@ -163,7 +164,7 @@ final class TraceFiles {
     private static JsonNode parsed(String line) {
         try {
             return JSON.readTree(line);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return MissingNode.getInstance();
         }
     }

@@ -2,7 +2,6 @@ package dev.synod.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.replay.report.TraceJson;
 import dev.synod.replay.report.TraceText;
 import dev.synod.replay.result.ReplayResult;
@@ -19,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** The text and the JSON of a failure name the same rule and events, also for large bags and merged logs. */
 class SharedExplanationTest {
@@ -85,8 +85,8 @@ class SharedExplanationTest {
     void aRejectionHasItsRuleAndItsEvent() throws IOException {
         ReplayResult trace = validate("Set a 2; Set b 3; Set a 1");
         JsonNode json = TraceJson.of(trace, false).get("divergence");
-        assertThat(json.get("rule").asText()).isEqualTo("Rises: A number never falls.").isEqualTo(trace.rule());
-        assertThat(json.get("causes").findValuesAsText("line")).containsExactly("2");
+        assertThat(json.get("rule").asString()).isEqualTo("Rises: A number never falls.").isEqualTo(trace.rule());
+        assertThat(json.get("causes").findValuesAsString("line")).containsExactly("2");
         assertThat(text(trace)).contains(trace.rule(), "x[\"a\"] = 2 since event 1 at a");
     }
 
@@ -94,7 +94,7 @@ class SharedExplanationTest {
     void aViolationNamesTheEventsUpToIt() throws IOException {
         PropertyChoice small = PropertyChoice.NONE.and(List.of("Small"), List.of());
         ReplayResult trace = validate(plain -> plain.withProperties(small), "Set a 2; Set c 1; Set b 3; Set a 9");
-        assertThat(TraceJson.of(trace, false).at("/violations/0/causes").findValuesAsText("n"))
+        assertThat(TraceJson.of(trace, false).at("/violations/0/causes").findValuesAsString("n"))
                 .containsExactly("1", "3");
         assertThat(trace.rule()).isEqualTo("Small: The sum is small.");
         assertThat(text(trace)).contains("x[\"a\"] = 2 since event 1");
@@ -126,7 +126,7 @@ class SharedExplanationTest {
         ReplayResult cut = validate(plain -> plain.withLimits(few), logs);
         assertThat(cut.verdict()).isInstanceOf(Verdict.Unknown.class);
         assertThat(text(cut)).contains("1.ndjson:3 is explained by no order", "Rises: A number", "1.ndjson:2)");
-        assertThat(TraceJson.of(cut, false).at("/suspect/causes/0/since/log").asText()).endsWith("1.ndjson");
+        assertThat(TraceJson.of(cut, false).at("/suspect/causes/0/since/log").asString()).endsWith("1.ndjson");
         assertThat(cut.rule()).startsWith("Suspected at ").endsWith("1.ndjson:3: Rises: A number never falls.");
     }
 

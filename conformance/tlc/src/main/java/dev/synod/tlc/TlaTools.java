@@ -1,6 +1,5 @@
 package dev.synod.tlc;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import dev.synod.files.JarMemo;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.cache.ContentHash;
@@ -22,6 +21,7 @@ import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import synod.shaded.jackson.core.json.JsonFactory;
 import tlc2.TLCGlobals;
 import tlc2.tool.extension.Launch;
 

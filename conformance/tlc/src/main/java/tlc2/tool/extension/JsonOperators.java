@@ -1,10 +1,5 @@
 package tlc2.tool.extension;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.synod.files.OutputFile;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -15,6 +10,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.JsonGenerator;
+import synod.shaded.jackson.core.JsonParser;
+import synod.shaded.jackson.core.JsonToken;
+import synod.shaded.jackson.core.ObjectReadContext;
+import synod.shaded.jackson.core.ObjectWriteContext;
+import synod.shaded.jackson.core.json.JsonFactory;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.Enumerable;
 import tlc2.value.impl.FcnRcdValue;
@@ -30,7 +32,7 @@ import tlc2.value.impl.Value;
 @NullMarked
 final class JsonOperators {
     private static final String JSON = "Json";
-    private static final JsonFactory FACTORY = new JsonFactory();
+    private static final JsonFactory FACTORY = JsonFactory.builderWithJackson2Defaults().build();
 
     private JsonOperators() {
     }
@@ -72,7 +74,7 @@ final class JsonOperators {
 
     static String text(Call call, Value value) throws IOException {
         StringWriter text = new StringWriter();
-        try (JsonGenerator json = FACTORY.createGenerator(text)) {
+        try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
             generate(call, value, json);
         }
         return text.toString();
@@ -96,7 +98,7 @@ final class JsonOperators {
         } else {
             json.writeStartObject();
             for (Value argument : call.keys(value)) {
-                json.writeFieldName(key(argument));
+                json.writeName(key(argument));
                 generate(call, call.at(value, argument), json);
             }
             json.writeEndObject();
@@ -122,16 +124,16 @@ final class JsonOperators {
     }
 
     private static Value parse(String file, String text, int firstLine) throws IOException {
-        try (JsonParser json = FACTORY.createParser(text)) {
+        try (JsonParser json = FACTORY.createParser(ObjectReadContext.empty(), text)) {
             try {
                 Value value = value(json, json.nextToken());
                 if (json.nextToken() != null) {
                     throw new IOException("more text after the JSON value");
                 }
                 return value;
-            } catch (IOException e) {
+            } catch (IOException | JacksonException e) {
                 throw new IOException(file + ":" + (firstLine + json.currentLocation().getLineNr() - 1) + ": "
-                        + (e instanceof JsonProcessingException syntax ? syntax.getOriginalMessage() : e.getMessage()), e);
+                        + (e instanceof JacksonException syntax ? syntax.getOriginalMessage() : e.getMessage()), e);
             }
         }
     }
@@ -150,15 +152,15 @@ final class JsonOperators {
             }
             case START_OBJECT -> {
                 Map<String, Value> fields = new LinkedHashMap<>();
-                for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+                for (String name = json.nextName(); name != null; name = json.nextName()) {
                     fields.put(name, value(json, json.nextToken()));
                 }
                 yield Call.record(fields);
             }
-            case VALUE_STRING -> new StringValue(json.getText());
+            case VALUE_STRING -> new StringValue(json.getString());
             case VALUE_TRUE, VALUE_FALSE -> Call.bool(json.getBooleanValue());
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> JsonNumber.of(json.getDecimalValue());
-            default -> throw new IOException(json.getText() + " has no value in TLA+; leave the field out, or write a string");
+            default -> throw new IOException(json.getString() + " has no value in TLA+; leave the field out, or write a string");
         };
     }
 }

@@ -1,13 +1,14 @@
 package dev.synod.kv;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.algorithms.paxos.multipaxos.MultiPaxos.Command;
 import dev.synod.cluster.ledger.EarlierEvent;
+import dev.synod.files.Json;
 import dev.synod.trace.TraceHeader;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * Reads the commands and events that stores with ledger formats 1 and 2 wrote. Both stay in a migrated ledger as they were: a command
@@ -17,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 final class EarlierProtocol {
     /** Allows the steps of both versions of the algorithm. */
     private static final String SPEC = "multi-paxos/MultiPaxosUpgraded";
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
 
     private EarlierProtocol() {
     }
@@ -35,7 +36,7 @@ final class EarlierProtocol {
     static Request request(Command command) {
         try {
             return new Request(command.client(), command.seq(), JSON.readValue(command.op(), Operation.class));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException("Expected an operation of the key-value store; found " + command.op() + ".", e);
         }
     }
@@ -55,11 +56,11 @@ final class EarlierProtocol {
         JsonNode args;
         try {
             args = JSON.readTree(event.args());
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             // The replay reports the damage with its line.
             return event;
         }
-        String type = args.path("m").path("type").asText();
+        String type = args.path("m").path("type").asString("");
         if (!(args.path("m") instanceof ObjectNode message) || message.has("nonce")
                 || !(type.equals("Prepare") || type.equals("Promise"))) {
             return event;

@@ -1,9 +1,6 @@
 package dev.synod.kv;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.Json;
 import dev.synod.kv.HttpServer.Answer;
 import dev.synod.runtime.values.NodeId;
 import dev.synod.trace.Printable;
@@ -25,6 +22,10 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * A node of the store for {@code curl}, on the loopback address.
@@ -53,7 +54,7 @@ import org.slf4j.LoggerFactory;
 final class HttpInterface implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpInterface.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     private static final Pattern OWN_HOST = Pattern.compile("(?:127\\.0\\.0\\.1|localhost|\\[::1\\])(?::\\d{1,5})?",
             Pattern.CASE_INSENSITIVE);
     private static final int LONGEST_SHOWN = 60;
@@ -254,15 +255,15 @@ final class HttpInterface implements AutoCloseable {
         JsonNode json;
         try {
             json = JSON.readTree(body);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new BadRequest(400, expected);
         }
         JsonNode old = json.get("expected");
         JsonNode value = json.get("value");
-        if (json.size() != 2 || old == null || !(old.isNull() || old.isTextual()) || value == null || !value.isTextual()) {
+        if (json.size() != 2 || old == null || !(old.isNull() || old.isString()) || value == null || !value.isString()) {
             throw new BadRequest(400, expected);
         }
-        return Operation.cas(key, old.isNull() ? null : old.textValue(), value.textValue());
+        return Operation.cas(key, old.isNull() ? null : old.stringValue(), value.stringValue());
     }
 
     private static String body(FullHttpRequest request, int most) {

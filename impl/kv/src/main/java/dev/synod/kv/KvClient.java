@@ -1,7 +1,6 @@
 package dev.synod.kv;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.kv.NodeConnection.Response;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -15,6 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /**
  * A client of the store, a session of its own: it numbers its operations by the slots of the log that it hears of, goes to whoever
@@ -23,7 +25,7 @@ import java.util.function.Supplier;
  */
 public final class KvClient implements AutoCloseable {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     private static final byte[] NOTHING = {};
     private static final Duration ONE_TRY = Duration.ofSeconds(6);
     private static final long PAUSE_MILLIS = 50;
@@ -107,7 +109,7 @@ public final class KvClient implements AutoCloseable {
                 }
                 JsonNode json = JSON.readTree(answer.body());
                 if (answer.status() == 409 && json.has("error")) {
-                    throw new IllegalArgumentException("The store refuses it: " + json.path("error").asText());
+                    throw new IllegalArgumentException("The store refuses it: " + json.path("error").asString(""));
                 }
                 if (answer.status() != 504) {
                     // It was answered, or nothing was done.
@@ -116,15 +118,15 @@ public final class KvClient implements AutoCloseable {
                 switch (answer.status()) {
                     case 200, 404, 409 -> {
                         boolean get = operation.kind() == Operation.Kind.GET;
-                        return new Result(get || json.path("done").asBoolean(),
-                                json.path(get ? "value" : "before").textValue());
+                        return new Result(get || json.path("done").asBoolean(false),
+                                json.path(get ? "value" : "before").stringValue(null));
                     }
                     case 307 -> {
                         boolean again = redirected;
                         redirected = true;
                         URI location = URI.create(answer.headers().getOrDefault("location", "/"));
                         leader = leader.resolve(location).resolve("/");
-                        trouble = json.path("error").asText();
+                        trouble = json.path("error").asString("");
                         if (again) {
                             // Nodes may send it in a circle until one of them leads.
                             Thread.sleep(PAUSE_MILLIS);
@@ -134,15 +136,15 @@ public final class KvClient implements AutoCloseable {
                     case 410 -> {
                         if (tried) {
                             throw new IOException("The operation may have taken effect, but its result is no longer stored: "
-                                    + json.path("error").asText());
+                                    + json.path("error").asString(""));
                         }
                         sequence = Math.max(sequence + 1, slot);
                         continue;
                     }
-                    case 503, 504 -> trouble = json.path("error").asText();
-                    default -> throw new IllegalArgumentException("The store refuses it: " + json.path("error").asText());
+                    case 503, 504 -> trouble = json.path("error").asString("");
+                    default -> throw new IllegalArgumentException("The store refuses it: " + json.path("error").asString(""));
                 }
-            } catch (IOException e) {
+            } catch (JacksonException | IOException e) {
                 trouble = leader + ": " + (e.getMessage() == null ? e : e.getMessage());
             }
             List<URI> now = places.get();

@@ -1,13 +1,15 @@
 package dev.synod.kv;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.JsonGenerator;
+import synod.shaded.jackson.core.JsonParser;
+import synod.shaded.jackson.core.JsonToken;
+import synod.shaded.jackson.core.ObjectReadContext;
+import synod.shaded.jackson.core.ObjectWriteContext;
+import synod.shaded.jackson.core.json.JsonFactory;
 
 /**
  * What a client asks for. Requests that come while others are on their way to the disk share a command of the log, and so a slot:
@@ -19,7 +21,7 @@ import java.util.List;
  */
 record Request(String client, int seq, Operation operation) {
 
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults().build();
     private static final int MOST_PARTS = 6;
 
     /** Returns a request that belongs to no client. */
@@ -33,7 +35,7 @@ record Request(String client, int seq, Operation operation) {
      */
     static String text(List<Request> requests) {
         StringWriter text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(text)) {
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
             json.writeStartArray();
             for (Request request : requests) {
                 Operation operation = request.operation;
@@ -51,8 +53,6 @@ record Request(String client, int seq, Operation operation) {
                 json.writeEndArray();
             }
             json.writeEndArray();
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
         }
         return text.toString();
     }
@@ -64,26 +64,26 @@ record Request(String client, int seq, Operation operation) {
      */
     static List<Request> parse(String text) {
         List<Request> requests = new ArrayList<>();
-        try (JsonParser json = JSON.createParser(text)) {
+        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
             expect(json.nextToken() == JsonToken.START_ARRAY, text);
             while (json.nextToken() == JsonToken.START_ARRAY) {
                 requests.add(parse(json, text));
             }
             expect(json.currentToken() == JsonToken.END_ARRAY && json.nextToken() == null, text);
             return requests;
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException("Expected requests to the key-value store; found " + text + ".", e);
         }
     }
 
-    private static Request parse(JsonParser json, String text) throws IOException {
-        String client = json.nextTextValue();
+    private static Request parse(JsonParser json, String text) {
+        String client = json.nextStringValue();
         int seq = json.nextIntValue(-1);
         String[] parts = new String[MOST_PARTS - 2];
         int count = 0;
         while (json.nextToken() != JsonToken.END_ARRAY) {
             expect(json.currentToken() == JsonToken.VALUE_STRING && count < parts.length, text);
-            parts[count++] = json.getText();
+            parts[count++] = json.getString();
         }
         expect(seq >= 0 && parts[1] != null, text);
         return new Request(client, seq, new Operation(Operation.Kind.valueOf(parts[0]), parts[1], parts[2], parts[3]));

@@ -1,10 +1,8 @@
 package dev.synod.kv;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.algorithms.paxos.multipaxos.MultiPaxos;
 import dev.synod.files.Hashes;
+import dev.synod.files.Json;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -15,6 +13,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import synod.shaded.jackson.annotation.JsonInclude;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /**
  * The state machine that is replicated: a map, and for each client its last operation with its result. Not thread-safe.
@@ -28,7 +29,7 @@ final class Store {
     static final int COMPARED_EVERY = 100;
     private static final int KEPT = 16;
     private static final int LONGEST_KEPT = 64;
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
 
     /** This replica and the leader's have come to differ. */
     static final class DifferenceException extends IllegalStateException {
@@ -84,7 +85,7 @@ final class Store {
     String image() {
         try {
             return JSON.writeValueAsString(new Image(applied, values, clients, hashes, hash, earlier));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalStateException(e);
         }
     }
@@ -98,7 +99,7 @@ final class Store {
         Image other;
         try {
             other = JSON.readValue(image, Image.class);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException("Expected the image of a key-value store; " + e.getOriginalMessage() + ".", e);
         }
         values.clear();

@@ -1,9 +1,7 @@
 package dev.synod.kv;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.cluster.processes.ClusterResult.Strike;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,6 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * How many calls clients had answered over time, and how long they took, for the report: half a second after the other, and the
@@ -37,7 +38,7 @@ final class Timeline {
 
     /** Writes it into the folder of the history. */
     synchronized void write(Path folder, List<Strike> strikes) throws IOException {
-        ObjectMapper json = new ObjectMapper();
+        ObjectMapper json = Json.MAPPER;
         ObjectNode all = json.createObjectNode();
         all.put("slice", SLICE);
         ArrayNode calls = all.putArray("calls");

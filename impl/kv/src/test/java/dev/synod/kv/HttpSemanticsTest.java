@@ -2,7 +2,7 @@ package dev.synod.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -59,7 +59,7 @@ class HttpSemanticsTest {
 
     private static List<String> fields(String response) throws IOException {
         List<String> names = new ArrayList<>();
-        new ObjectMapper().readTree(body(response)).fieldNames().forEachRemaining(names::add);
+        Json.MAPPER.readTree(body(response)).propertyNames().forEach(names::add);
         return names;
     }
 
@@ -109,7 +109,7 @@ class HttpSemanticsTest {
 
         assertThat(response).startsWith("HTTP/1.1 " + status);
         assertThat(body(response).isEmpty()).isEqualTo(status == 304 || method.equals("HEAD"));
-        assertThat(new ObjectMapper().readTree(body(send("GET", path, null, null))).get("value").textValue()).isEqualTo(after);
+        assertThat(Json.MAPPER.readTree(body(send("GET", path, null, null))).get("value").stringValue()).isEqualTo(after);
     }
 
     @ParameterizedTest

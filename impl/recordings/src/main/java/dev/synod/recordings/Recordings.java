@@ -1,9 +1,6 @@
 package dev.synod.recordings;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.Json;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.Mutant;
 import dev.synod.runtime.MutantProvider;
@@ -18,6 +15,10 @@ import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * The traces of one algorithm that are worth keeping: good runs, and bad ones by tampering with good ones or with a mutant.
@@ -26,7 +27,7 @@ import java.util.function.UnaryOperator;
  */
 public abstract class Recordings {
     /** Reads and writes the lines of traces. */
-    protected static final ObjectMapper JSON = new ObjectMapper();
+    protected static final ObjectMapper JSON = Json.MAPPER;
 
     /** Takes the traces one after another, and holds each to the specification. */
     @FunctionalInterface
@@ -131,8 +132,8 @@ public abstract class Recordings {
             List<String> others = new ArrayList<>();
             JsonNode constants = t.get(0).get("constants");
             (constants.has("Process") ? constants.get("Process") : constants.get("Node")).get("#set")
-                    .forEach(node -> others.add(node.asText()));
-            others.removeAll(List.of(e.get("node").asText(), arg(e).get("q").asText()));
+                    .forEach(node -> others.add(node.asString("")));
+            others.removeAll(List.of(e.get("node").asString(""), arg(e).get("q").asString("")));
             arg(e).put("q", others.get(0));
         });
         tampered("sent-later", base, "A message is received before it is sent; the clocks were removed, because they would reveal it.",
@@ -185,7 +186,7 @@ public abstract class Recordings {
 
     /** Returns whether an event is that action's. */
     protected static Predicate<ObjectNode> is(String action) {
-        return e -> e.has("action") && e.get("action").asText().equals(action);
+        return e -> e.has("action") && e.get("action").asString("").equals(action);
     }
 
     /** Returns the first of the lines that are so, after as many as are to be skipped. */

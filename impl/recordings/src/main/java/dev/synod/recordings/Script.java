@@ -1,10 +1,11 @@
 package dev.synod.recordings;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.Json;
 import java.util.ArrayList;
 import java.util.List;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * A run that is written by hand, for {@link Recordings#written}. Its events have no states, so that nothing but the guards of the
@@ -15,7 +16,7 @@ import java.util.List;
  * @param <S> the algorithm's own scripts, with what is done in them often
  */
 public abstract class Script<S extends Script<S>> {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
 
     private final List<String> replicas;
     private final List<String> events;
@@ -81,7 +82,7 @@ public abstract class Script<S extends Script<S>> {
     }
 
     /** Returns the events as lines of a trace. */
-    final List<ObjectNode> lines() throws JsonProcessingException {
+    final List<ObjectNode> lines() throws JacksonException {
         List<ObjectNode> lines = new ArrayList<>();
         for (String event : events) {
             lines.add(JSON.createObjectNode().put("n", lines.size() + 1).setAll((ObjectNode) JSON.readTree(event.replace('\'', '"'))));

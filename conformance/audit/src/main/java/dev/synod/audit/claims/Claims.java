@@ -1,21 +1,23 @@
 package dev.synod.audit.claims;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import dev.synod.files.Json;
 import dev.synod.spec.text.UnusableInputException;
 import dev.synod.spec.text.Words;
-import java.io.CharConversionException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.annotation.JsonSetter;
+import synod.shaded.jackson.annotation.Nulls;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.StreamReadFeature;
+import synod.shaded.jackson.core.exc.JacksonIOException;
+import synod.shaded.jackson.databind.DeserializationFeature;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.exc.UnrecognizedPropertyException;
 
 /**
  * The contents of a {@code claims.json}.
@@ -29,9 +31,9 @@ public record Claims(String system, Map<String, String> instances, List<Claim> c
     /** The name of the file beside a specification. */
     public static final String FILE_NAME = "claims.json";
 
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-            .setDefaultSetterInfo(JsonSetter.Value.construct(Nulls.AS_EMPTY, Nulls.FAIL));
+    private static final ObjectMapper JSON = Json.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .changeDefaultNullHandling(_ -> JsonSetter.Value.construct(Nulls.AS_EMPTY, Nulls.FAIL)).build();
     private static final List<String> KINDS = List.of("safety", "progress", "cost", "pitfall", "impossibility");
 
     /** A sentence and the names of its evidence. What the file leaves out is empty. */
@@ -48,14 +50,14 @@ public record Claims(String system, Map<String, String> instances, List<Claim> c
         Path file = folder.resolve(FILE_NAME);
         Claims read;
         try {
-            read = JSON.readValue(file.toFile(), Claims.class);
+            read = JSON.readValue(Files.readAllBytes(file), Claims.class);
         } catch (UnrecognizedPropertyException e) {
             throw invalid(file, "the unknown key \"" + e.getPropertyName() + "\"", "one of " + e.getKnownPropertyIds());
-        } catch (JsonProcessingException e) {
+        } catch (JacksonIOException e) {
+            throw invalid(file, "invalid characters", "UTF-8 text");
+        } catch (JacksonException e) {
             String line = e.getLocation() == null ? "" : " in line " + e.getLocation().getLineNr();
             throw invalid(file, "invalid JSON or a value of the wrong type" + line, "an object with a list of \"claims\"");
-        } catch (CharConversionException e) {
-            throw invalid(file, "invalid characters", "UTF-8 text");
         }
         if (read == null || read.system.isBlank() || read.claims.isEmpty()) {
             throw invalid(file, "no system model or no claims", "a \"system\" and a list of \"claims\"");

@@ -1,11 +1,11 @@
 package dev.synod.audit.claims;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.spec.source.ModuleText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * A theorem as the prover has recorded it.
@@ -19,9 +19,9 @@ public record ProvedTheorem(String name, String statement, List<String> provisos
         List<ProvedTheorem> theorems = new ArrayList<>();
         for (JsonNode theorem : recorded) {
             List<String> provisos = new ArrayList<>();
-            theorem.path("provisos").forEach(proviso -> provisos.add(proviso.asText()));
-            String name = theorem.path("name").asText();
-            theorems.add(new ProvedTheorem(name, theorem.path("statement").asText(), provisos));
+            theorem.path("provisos").forEach(proviso -> provisos.add(proviso.asString("")));
+            String name = theorem.path("name").asString("");
+            theorems.add(new ProvedTheorem(name, theorem.path("statement").asString(""), provisos));
         }
         return theorems;
     }

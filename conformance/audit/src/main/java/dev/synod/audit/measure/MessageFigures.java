@@ -1,8 +1,5 @@
 package dev.synod.audit.measure;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.runtime.system.Bound;
 import dev.synod.runtime.system.Bound.Cost;
 import dev.synod.runtime.system.Bound.Extreme;
@@ -11,6 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * What {@link MessageBench} measured of one algorithm.

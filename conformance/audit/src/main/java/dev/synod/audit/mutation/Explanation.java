@@ -1,11 +1,8 @@
 package dev.synod.audit.mutation;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.spec.manifest.LocatedJson;
 import dev.synod.spec.text.UnusableInputException;
-import dev.synod.trace.reader.syntax.Nodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /**
  * Why a mutant may survive.
@@ -24,7 +24,7 @@ public record Explanation(Kind kind, String why) {
     /** The name of the file beside a specification that holds the explanations, by the mutants' keys. */
     public static final String FILE_NAME = "mutants.json";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     private static final Set<String> KEYS = Set.of("kind", "why");
 
     /** What sort of reason it is. */
@@ -55,8 +55,8 @@ public record Explanation(Kind kind, String why) {
         }
         JsonNode root;
         try {
-            root = JSON.readTree(file.toFile());
-        } catch (JsonProcessingException e) {
+            root = JSON.readTree(Files.readAllBytes(file));
+        } catch (JacksonException e) {
             throw unusable(file + ":" + e.getLocation().getLineNr() + ":" + e.getLocation().getColumnNr(),
                     "no JSON (" + LocatedJson.problem(e) + ")");
         } catch (IOException e) {
@@ -65,20 +65,20 @@ public record Explanation(Kind kind, String why) {
         if (root == null || !root.isObject()) {
             throw unusable(file.toString(), "no object");
         }
-        Nodes.properties(root).forEach(e -> explanations.put(e.getKey(), explanation(file, e.getKey(), e.getValue())));
+        root.properties().forEach(e -> explanations.put(e.getKey(), explanation(file, e.getKey(), e.getValue())));
         return explanations;
     }
 
     private static Explanation explanation(Path file, String mutant, JsonNode node) {
-        if (!node.isObject() || node.size() != KEYS.size() || !KEYS.stream().allMatch(k -> node.path(k).isTextual())) {
+        if (!node.isObject() || node.size() != KEYS.size() || !KEYS.stream().allMatch(k -> node.path(k).isString())) {
             throw unusable(file.toString(), "no \"kind\" and \"why\", or something else, for \"" + mutant + '"');
         }
         for (Kind kind : Kind.values()) {
-            if (kind.word().equals(node.get("kind").asText()) && !node.get("why").asText().isBlank()) {
-                return new Explanation(kind, node.get("why").asText());
+            if (kind.word().equals(node.get("kind").asString("")) && !node.get("why").asString("").isBlank()) {
+                return new Explanation(kind, node.get("why").asString(""));
             }
         }
-        throw unusable(file.toString(), "the kind \"" + node.get("kind").asText() + "\" or an empty reason for \""
+        throw unusable(file.toString(), "the kind \"" + node.get("kind").asString("") + "\" or an empty reason for \""
                 + mutant + '"');
     }
 

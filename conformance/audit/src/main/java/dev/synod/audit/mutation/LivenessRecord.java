@@ -1,16 +1,11 @@
 package dev.synod.audit.mutation;
 
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.cache.ContentHash;
 import dev.synod.spec.manifest.ManifestReader;
 import dev.synod.spec.manifest.Model;
 import dev.synod.spec.text.UnusableInputException;
-import dev.synod.trace.reader.syntax.Nodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,6 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.util.DefaultIndenter;
+import synod.shaded.jackson.core.util.DefaultPrettyPrinter;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * What came of the mutants of a specification's liveness, as it is kept beside the specification: to find it out takes TLC
@@ -36,7 +37,7 @@ public record LivenessRecord(String of, Map<String, String> noticed, List<String
     /** The name of the file beside a specification. */
     public static final String FILE_NAME = "liveness.json";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     private static final Pattern LIVENESS = Pattern.compile("\\b[WS]F_|<>|~>");
 
     /** Copies what it is given. */
@@ -65,15 +66,15 @@ public record LivenessRecord(String of, Map<String, String> noticed, List<String
             return Optional.empty();
         }
         try {
-            JsonNode root = JSON.readTree(file.toFile());
-            if (root.path("of").isTextual() && root.path("noticed").isObject() && root.path("survives").isArray()) {
+            JsonNode root = JSON.readTree(Files.readAllBytes(file));
+            if (root.path("of").isString() && root.path("noticed").isObject() && root.path("survives").isArray()) {
                 Map<String, String> noticed = new LinkedHashMap<>();
-                Nodes.properties(root.get("noticed")).forEach(e -> noticed.put(e.getKey(), e.getValue().asText()));
+                root.get("noticed").properties().forEach(e -> noticed.put(e.getKey(), e.getValue().asString("")));
                 List<String> survives = new ArrayList<>();
-                root.get("survives").forEach(key -> survives.add(key.asText()));
-                return Optional.of(new LivenessRecord(root.get("of").asText(), noticed, survives));
+                root.get("survives").forEach(key -> survives.add(key.asString("")));
+                return Optional.of(new LivenessRecord(root.get("of").asString(""), noticed, survives));
             }
-        } catch (IOException e) {
+        } catch (JacksonException | IOException e) {
             // Reported below.
         }
         throw new UnusableInputException(file.toString(), "no \"of\", \"noticed\" and \"survives\"",
@@ -90,7 +91,7 @@ public record LivenessRecord(String of, Map<String, String> noticed, List<String
         try {
             DefaultPrettyPrinter printer = new DefaultPrettyPrinter()
                     .withArrayIndenter(DefaultIndenter.SYSTEM_LINEFEED_INSTANCE);
-            OutputFile.writeString(folder.resolve(FILE_NAME), JSON.writer(printer).writeValueAsString(root) + "\n");
+            OutputFile.writeString(folder.resolve(FILE_NAME), JSON.writer().with(printer).writeValueAsString(root) + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,8 +1,8 @@
 package dev.synod.audit.mutation;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** A mutation's result for machines: the facts of {@link MutationReport#table}. */
 public final class MutationJson {

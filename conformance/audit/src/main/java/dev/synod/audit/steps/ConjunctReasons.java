@@ -1,20 +1,20 @@
 package dev.synod.audit.steps;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.spec.manifest.LocatedJson;
 import dev.synod.spec.text.UnusableInputException;
 import dev.synod.trace.Printable;
-import dev.synod.trace.reader.syntax.Nodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.StreamReadFeature;
+import synod.shaded.jackson.databind.DeserializationFeature;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /** Reads the file beside a specification that says why some conjuncts are never the only false one of their guard. */
 @NullMarked
@@ -22,8 +22,8 @@ final class ConjunctReasons {
 
     static final String FILE_NAME = "conjuncts.json";
 
-    private static final ObjectMapper JSON = new ObjectMapper().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper JSON = Json.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
 
     private ConjunctReasons() {
     }
@@ -42,8 +42,8 @@ final class ConjunctReasons {
         }
         JsonNode root;
         try {
-            root = JSON.readTree(file.toFile());
-        } catch (JsonProcessingException e) {
+            root = JSON.readTree(Files.readAllBytes(file));
+        } catch (JacksonException e) {
             throw unusable(file + (e.getLocation() == null ? "" : ":" + e.getLocation().getLineNr() + ":" + e.getLocation().getColumnNr()),
                     "no JSON (" + LocatedJson.problem(e) + ")");
         } catch (IOException e) {
@@ -52,11 +52,11 @@ final class ConjunctReasons {
         if (root == null || !root.path("reasons").isObject()) {
             throw unusable(file.toString(), "no object \"reasons\"");
         }
-        Nodes.properties(root.path("reasons")).forEach(entry -> {
-            if (!entry.getValue().isTextual() || entry.getValue().asText().isBlank()) {
+        root.path("reasons").properties().forEach(entry -> {
+            if (!entry.getValue().isString() || entry.getValue().asString("").isBlank()) {
                 throw unusable(file.toString(), "no reason for " + Printable.line(entry.getKey()));
             }
-            reasons.put(key(entry.getKey()), Printable.line(entry.getValue().asText()));
+            reasons.put(key(entry.getKey()), Printable.line(entry.getValue().asString("")));
         });
         return reasons;
     }

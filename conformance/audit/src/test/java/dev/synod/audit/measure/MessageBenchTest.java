@@ -3,7 +3,6 @@ package dev.synod.audit.measure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.algorithms.cost.AlgorithmSample;
 import dev.synod.algorithms.mutex.ricartagrawala.RicartAgrawalaProvider;
 import dev.synod.algorithms.mutex.tokenregeneration.TokenRegenerationProvider;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** The counts are those that Chang and Roberts prove, and whatever is beyond a bound is reported with its run. */
 class MessageBenchTest {
@@ -77,7 +77,7 @@ class MessageBenchTest {
         assertThat(figures.beyond()).isEmpty();
         JsonNode messages = figures.json().at("/rows/0/messages");
         assertThat(messages.get("least").asInt()).isLessThan(messages.get("most").asInt());
-        assertThat(figures.json().at("/bounds/0/formula").asText()).isEqualTo("2|E|");
+        assertThat(figures.json().at("/bounds/0/formula").asString()).isEqualTo("2|E|");
         assertThat(figures.json().at("/bounds/0/values/0").asDouble()).isCloseTo(messages.get("mean").asDouble(), within(1e-9));
     }
 
@@ -133,7 +133,7 @@ class MessageBenchTest {
     private static JsonNode caseOf(String algorithm, String name, int nodes, int runs) {
         MessageFigures figures = new MessageBench(List.of(nodes), runs, 1).measure(Algorithms.named(algorithm), "", line -> { });
         assertThat(figures.beyond()).isEmpty();
-        return figures.json().get("otherCases").findParents("case").stream().filter(each -> each.get("case").asText().equals(name))
+        return figures.json().get("otherCases").findParents("case").stream().filter(each -> each.get("case").asString().equals(name))
                 .findFirst().orElseThrow();
     }
 
@@ -147,7 +147,7 @@ class MessageBenchTest {
     void aFurtherCaseOfSevenNodesReachesItsBound(String algorithm, String name, String cost, int expected) {
         JsonNode figures = caseOf(algorithm, name, 7, 1);
         assertThat(figures.at("/rows/0/" + cost + "/most").asInt()).isEqualTo(expected);
-        assertThat(figures.get("bounds")).anyMatch(bound -> bound.get("cost").asText().equals(cost)
+        assertThat(figures.get("bounds")).anyMatch(bound -> bound.get("cost").asString().equals(cost)
                 && bound.at("/values/0").asInt() == expected);
     }
 

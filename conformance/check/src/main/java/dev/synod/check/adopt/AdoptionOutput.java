@@ -1,8 +1,5 @@
 package dev.synod.check.adopt;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.check.CheckedModel;
 import dev.synod.check.ResultKind;
 import dev.synod.check.adopt.AdoptionReport.Row;
@@ -15,6 +12,9 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** An {@link AdoptionReport} as text and as JSON. */
 @NullMarked

@@ -1,9 +1,5 @@
 package dev.synod.check.expected;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.files.MarkedInput;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.config.SourceText;
@@ -32,6 +28,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Adds and updates the entries of a manifest or of its siblings, and keeps every other character of the file. */
 @NullMarked
@@ -92,7 +92,7 @@ public final class ManifestWriter {
         JsonText.Node fields = new JsonText(SourceText.read(original)).root();
         for (String key : List.of("sources", "authors", "tags")) {
             fields.field(key).map(JsonText.Node::items).orElse(List.of())
-                    .forEach(item -> append(node(key), NODES.textNode(item.scalar())));
+                    .forEach(item -> append(node(key), NODES.stringNode(item.scalar())));
         }
     }
 
@@ -254,14 +254,14 @@ public final class ManifestWriter {
     }
 
     public void exclude(Path config, String reason) {
-        putIfAbsent(own("exclude", NODES.objectNode()), relative(folder, config), NODES.textNode(reason));
+        putIfAbsent(own("exclude", NODES.objectNode()), relative(folder, config), NODES.stringNode(reason));
     }
 
     public void addLibrary(Path library) {
         JsonText.Node list = own("library", NODES.arrayNode());
         String path = library.equals(folder) ? "." : relative(folder, library);
         if (list.items().stream().noneMatch(item -> path.equals(item.scalar()))) {
-            append(list, NODES.textNode(path));
+            append(list, NODES.stringNode(path));
         }
     }
 

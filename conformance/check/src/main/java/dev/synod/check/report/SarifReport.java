@@ -1,9 +1,5 @@
 package dev.synod.check.report;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.check.CheckedModel;
 import dev.synod.check.CheckedModels;
 import dev.synod.check.ModelVerdict;
@@ -11,6 +7,7 @@ import dev.synod.check.Outcome;
 import dev.synod.check.diagnostic.CounterexampleText;
 import dev.synod.check.diagnostic.ModelDiagnostic;
 import dev.synod.check.expected.ExpectedViolations;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
@@ -32,6 +29,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.SerializationFeature;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * A check report in the Static Analysis Results Interchange Format (SARIF 2.1.0, OASIS), which code review tools show at
@@ -45,7 +46,7 @@ import java.util.function.Function;
 public final class SarifReport {
 
     private static final String SCHEMA = "https://json.schemastore.org/sarif-2.1.0.json";
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+    private static final ObjectMapper JSON = Json.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
     private static final String ROOT = "%SRCROOT%";
     /** Tools that show results refuse files with too many steps. */
     private static final int MOST_STEPS = 200;

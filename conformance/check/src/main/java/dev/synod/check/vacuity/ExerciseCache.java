@@ -1,12 +1,13 @@
 package dev.synod.check.vacuity;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.analysis.Exercise;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /** The recorded analysis of one model, before other models and acceptances are considered. An unreadable file counts as none. */
 @NullMarked
@@ -24,7 +25,7 @@ public final class ExerciseCache {
     /** Returns what is recorded for these inputs. */
     public Optional<Exercise> find(ObjectMapper json) {
         try {
-            Entry entry = json.readValue(file.toFile(), Entry.class);
+            Entry entry = json.readValue(Files.readAllBytes(file), Entry.class);
             return inputs.equals(entry.inputs()) ? Optional.ofNullable(entry.exercise()) : Optional.empty();
         } catch (IOException | RuntimeException e) {
             return Optional.empty();

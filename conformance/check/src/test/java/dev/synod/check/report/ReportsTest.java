@@ -2,13 +2,12 @@ package dev.synod.check.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.check.CheckListener;
 import dev.synod.check.CheckSettings;
 import dev.synod.check.CheckedModels;
 import dev.synod.check.Checker;
 import dev.synod.check.JsonReport;
+import dev.synod.files.Json;
 import dev.synod.spec.manifest.Expectation;
 import dev.synod.spec.manifest.Model;
 import dev.synod.spec.manifest.SearchMode;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
+import synod.shaded.jackson.databind.JsonNode;
 
 @Tag("sweep")
 class ReportsTest {
@@ -94,12 +94,12 @@ class ReportsTest {
 
     @Test
     void jsonHasTheSameFacts() throws IOException {
-        JsonNode json = new ObjectMapper().readTree(JsonReport.text(report));
-        assertThat(json.get("verdict").asText()).isEqualTo("UNEXPECTED");
+        JsonNode json = Json.MAPPER.readTree(JsonReport.text(report));
+        assertThat(json.get("verdict").asString()).isEqualTo("UNEXPECTED");
         JsonNode failed = json.get("models").get(1);
-        assertThat(failed.get("outcome").get("kind").asText()).isEqualTo("SAFETY_FAILURE");
+        assertThat(failed.get("outcome").get("kind").asString()).isEqualTo("SAFETY_FAILURE");
         assertThat(failed.get("behaviour")).hasSize(3);
-        assertThat(failed.get("behaviour").get(2).get("variables").get("x").asText()).isEqualTo("2");
+        assertThat(failed.get("behaviour").get(2).get("variables").get("x").asString()).isEqualTo("2");
         assertThat(json.get("models").get(0).get("outcome").get("distinct").asLong()).isEqualTo(8);
     }
 

@@ -2,13 +2,11 @@ package dev.synod.check.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.check.CheckListener;
 import dev.synod.check.CheckSettings;
 import dev.synod.check.CheckedModels;
 import dev.synod.check.Checker;
+import dev.synod.files.Json;
 import dev.synod.spec.manifest.Expectation;
 import dev.synod.spec.manifest.Model;
 import dev.synod.spec.manifest.ModelFinder;
@@ -24,11 +22,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 @Tag("sweep")
 class SarifReportTest {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
 
     /** The columns of the parser count tabs by stops. */
     private static final String TABBED = """
@@ -91,7 +92,7 @@ class SarifReportTest {
     @Test
     void fitsThePublishedSchema() {
         assertThat(SCHEMA.errors(log)).isEmpty();
-        ObjectNode wrong = log.deepCopy();
+        ObjectNode wrong = (ObjectNode) log.deepCopy();
         ((ObjectNode) wrong.at("/runs/0/results/0")).remove("message");
         ((ObjectNode) wrong.at("/runs/0/results/1")).put("level", "fatal");
         assertThat(SCHEMA.errors(wrong)).as("the validator can fail").hasSize(2);
@@ -102,11 +103,11 @@ class SarifReportTest {
         Map<String, String> places = new TreeMap<>();
         for (JsonNode result : log.at("/runs/0/results")) {
             JsonNode at = result.at("/locations/0/physicalLocation");
-            String uri = at.at("/artifactLocation/uri").asText();
+            String uri = at.at("/artifactLocation/uri").asString();
             JsonNode region = at.path("region");
-            places.put(result.at("/partialFingerprints/synodModel~1v1").asText(result.get("ruleId").asText()),
-                    uri.substring(uri.lastIndexOf('/') + 1) + ":" + region.path("startLine").asText() + ":"
-                            + region.path("startColumn").asText() + "-" + region.path("endColumn").asText());
+            places.put(result.at("/partialFingerprints/synodModel~1v1").asString(result.get("ruleId").asString()),
+                    uri.substring(uri.lastIndexOf('/') + 1) + ":" + region.path("startLine").asString() + ":"
+                            + region.path("startColumn").asString() + "-" + region.path("endColumn").asString());
         }
         assertThat(places).containsExactlyInAnyOrderEntriesOf(Map.ofEntries(
                 Map.entry("specs/CounterSmall safety-failure", "Counter.tla:14:1-6"),
@@ -130,21 +131,21 @@ class SarifReportTest {
 
     @Test
     void noBraceCanBeTakenForAPlaceholder() {
-        assertThat(log.findValuesAsText("text")).anyMatch(text -> text.contains("{{0}}"))
+        assertThat(log.findValuesAsString("text")).anyMatch(text -> text.contains("{{0}}"))
                 .noneMatch(text -> text.replaceAll("\\{\\{|}}", "").matches("(?s).*[{}].*"));
     }
 
     @Test
     void counterexampleIsACodeFlow() {
         JsonNode small = log.at("/runs/0/results/0");
-        assertThat(small.at("/message/text").asText()).isEqualTo("specs/CounterSmall: expected success, found safety "
+        assertThat(small.at("/message/text").asString()).isEqualTo("specs/CounterSmall: expected success, found safety "
                 + "failure\nSmall is false in state 3\nRerun: synod check it");
-        assertThat(small.at("/relatedLocations/0/message/text").asText()).isEqualTo("the last step, Up");
+        assertThat(small.at("/relatedLocations/0/message/text").asString()).isEqualTo("the last step, Up");
         assertThat(small.at("/relatedLocations/0/physicalLocation/region/startLine").asInt()).isEqualTo(7);
         JsonNode steps = small.at("/codeFlows/0/threadFlows/0/locations");
         assertThat(steps).hasSize(3);
-        assertThat(steps.at("/2/state/x/text").asText()).isEqualTo("2");
-        assertThat(log.at("/runs/0/results/1/codeFlows/0/message/text").asText())
+        assertThat(steps.at("/2/state/x/text").asString()).isEqualTo("2");
+        assertThat(log.at("/runs/0/results/1/codeFlows/0/message/text").asString())
                 .isEqualTo("The counterexample, 3 states; then back to state 1 by Reset");
     }
 }

@@ -2,7 +2,7 @@ package dev.synod.check.vacuity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.spec.analysis.Exercise;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ class ExerciseCacheTest {
         closed.close();
 
         for (ExerciseCache cache : List.of(open, closed)) {
-            cache.record(new ObjectMapper(), Exercise.unsearched(List.of()));
+            cache.record(Json.MAPPER, Exercise.unsearched(List.of()));
         }
 
         assertThat(folder.toFile().list()).containsExactly("open.json");

@@ -1,7 +1,5 @@
 package dev.synod.cli.bench;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.synod.audit.LastResults;
 import dev.synod.audit.measure.MessageBench;
 import dev.synod.audit.measure.MessageFigures;
@@ -27,6 +25,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
 
 /** Counts what runs of algorithms cost. */
 @Command(name = "messages", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,

@@ -1,7 +1,5 @@
 package dev.synod.cli.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.options.TargetOptions;
 import dev.synod.runtime.AlgorithmProvider;
@@ -21,6 +19,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
 
 /** Measures how long the stepping page waits for a step. */
 @Command(name = "page", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
@@ -59,7 +59,7 @@ final class BenchPageCommand implements Callable<Integer> {
 
     /** Returns the times of the steps of one run, in ascending order. */
     private static List<Double> run(Session session, long seed) {
-        int loads = session.execute(JsonNodeFactory.instance.objectNode().put("command", "go").put("id", 0)).path("loads").asInt();
+        int loads = session.execute(JsonNodeFactory.instance.objectNode().put("command", "go").put("id", 0)).path("loads").asInt(0);
         List<Double> millis = new ArrayList<>();
         for (int step = 0; step <= STEPS; step++) {
             long start = System.nanoTime();

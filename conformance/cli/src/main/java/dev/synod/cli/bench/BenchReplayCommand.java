@@ -1,7 +1,5 @@
 package dev.synod.cli.bench;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.synod.cli.options.NamedAlgorithms;
 import dev.synod.cli.options.SpecsOption;
 import dev.synod.cli.options.SynodVersion;
@@ -22,6 +20,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
 
 /** Measures replays. */
 @Command(name = "replay", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,

@@ -1,14 +1,14 @@
 package dev.synod.cli.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.explore.explorer.Exploration;
 import dev.synod.explore.explorer.ExplorationStory;
 import dev.synod.runtime.system.SmallModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * What {@link ExploreBench} measured of one algorithm.

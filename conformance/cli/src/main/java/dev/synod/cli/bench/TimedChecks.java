@@ -1,10 +1,9 @@
 package dev.synod.cli.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.check.Outcome;
 import dev.synod.check.ResultKind;
 import dev.synod.files.ChildProcesses;
+import dev.synod.files.Json;
 import dev.synod.files.TemporaryFiles;
 import dev.synod.spec.manifest.Model;
 import dev.synod.spec.source.Folders;
@@ -37,6 +36,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Times whole processes of TLC and of {@code synod check --engine synod} on one model. */
 @NullMarked
@@ -147,13 +147,13 @@ final class TimedChecks {
             long start = start();
             String printed = java(work, arguments).output();
             double seconds = (System.nanoTime() - start) / 1e9;
-            JsonNode outcome = new ObjectMapper().readTree(printed).findPath("outcome");
-            if (!expected.name().equals(outcome.path("kind").asText())
+            JsonNode outcome = Json.MAPPER.readTree(printed).findPath("outcome");
+            if (!expected.name().equals(outcome.path("kind").asString(""))
                     || expected == ResultKind.SUCCESS && outcome.path("distinct").asLong(-1) != states) {
                 throw new UnusableInputException(model.name(), "another result of the engine", "TLC's result, with " + states + " states",
                         "check it with synod check --second-opinion, or leave it out");
             }
-            handedOver = !EngineRunner.TOOL.equals(outcome.path("toolVersion").asText());
+            handedOver = !EngineRunner.TOOL.equals(outcome.path("toolVersion").asString(""));
             return seconds;
         } finally {
             Folders.delete(work);

@@ -1,13 +1,13 @@
 package dev.synod.cli.options;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.PrintWriter;
 import java.io.Writer;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** The option {@code --json}. A command prints to {@link #text} and fills {@link #result}, and the user gets one of the two. */
 @NullMarked

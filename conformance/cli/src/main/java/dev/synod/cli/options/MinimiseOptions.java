@@ -1,7 +1,5 @@
 package dev.synod.cli.options;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.replay.minimise.SmallerTraces;
 import dev.synod.replay.minimise.SmallerTraces.Written;
 import dev.synod.replay.run.OptionStyle;
@@ -9,6 +7,8 @@ import dev.synod.spec.text.Durations;
 import dev.synod.spec.text.UnusableInputException;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** The options for making failing traces small. */
 public final class MinimiseOptions {

@@ -2,7 +2,6 @@ package dev.synod.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.cli.bench.ReplayFigures.FormFigures;
 import dev.synod.cli.bench.ReplayFigures.GrowthFigures;
 import dev.synod.cli.bench.ReplayFigures.LoggingFigures;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import synod.shaded.jackson.databind.JsonNode;
 
 class ReplayBenchTest {
 
@@ -41,7 +41,7 @@ class ReplayBenchTest {
 
         JsonNode json = figures.json();
         assertThat(json.at("/seed").asLong()).isEqualTo(3);
-        assertThat(json.at("/warmReplays").findValuesAsText("form"))
+        assertThat(json.at("/warmReplays").findValuesAsString("form"))
                 .containsExactly("full", "merged logs", "actions only", "variables only");
         assertThat(json.at("/coldReplays/0/events").asLong()).isEqualTo(400);
         assertThat(String.join("\n", figures.table()))

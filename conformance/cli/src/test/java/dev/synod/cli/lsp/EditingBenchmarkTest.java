@@ -89,7 +89,7 @@ class EditingBenchmarkTest {
                         .collect(Collectors.joining())
                 + "<1>e. " + claim.apply(leaves + round) + (right ? " BY DEF Shift" : " OBVIOUS") + "\n<1> QED BY <1>1\n====\n");
         editor.diagnostics(file, right ? "" : "add: DEF Shift");
-        editor.proofs("proofStepMarkers", all -> all.get(1).path(leaves - 1).path("status").asText().equals(right ? "proved" : "failed"));
+        editor.proofs("proofStepMarkers", all -> all.get(1).path(leaves - 1).path("status").asString().equals(right ? "proved" : "failed"));
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.synod.cli.lsp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.spec.editing.Sources;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** The editor has the models, options, expectations and reports of {@code synod check}. */
 class ModelChecksTest {
@@ -78,7 +78,7 @@ class ModelChecksTest {
     /** Returns the severities of the module's diagnostics after an edit, once one has a pattern. */
     private List<String> severities(String text, String pattern) throws Exception {
         editor.type(module, text);
-        return editor.diagnostics(module, pattern).findValuesAsText("severity");
+        return editor.diagnostics(module, pattern).findValuesAsString("severity");
     }
 
     @Test
@@ -98,7 +98,8 @@ class ModelChecksTest {
         Path config = list("5", "'result': 'safety failure'");
         assertThat(severities(TWO, "ok .safety failure: Small")).containsExactly("3");
         editor.type(config, CONFIG + 2);
-        assertThat(editor.diagnostics(module, "expected safety failure, found success").findValuesAsText("severity")).containsExactly("1");
+        assertThat(editor.diagnostics(module, "expected safety failure, found success").findValuesAsString("severity"))
+                .containsExactly("1");
     }
 
     @Test
@@ -108,7 +109,7 @@ class ModelChecksTest {
         list("3", SUCCESS);
         editor.diagnostics(module, "found deadlock");
         list("3", "'result': 'sucess'");
-        assertThat(editor.diagnostics(module, "sucess").findValuesAsText("severity")).containsExactly("1");
+        assertThat(editor.diagnostics(module, "sucess").findValuesAsString("severity")).containsExactly("1");
     }
 
     @Test
@@ -169,7 +170,7 @@ class ModelChecksTest {
         editor.type(module, TWO.replace("% N", "% <<N>>[x + 1]"));
         JsonNode unconfirmed = editor.diagnostics(module, "result unknown.*evaluation error");
         assertThat(unconfirmed.at("/0/range/start/line").asInt()).isEqualTo(5);
-        assertThat(unconfirmed.findValuesAsText("severity")).containsExactly("2");
+        assertThat(unconfirmed.findValuesAsString("severity")).containsExactly("2");
         assertThat(severities(TWO.replace("x < 3", "<<TRUE>>[x + 1]"), "found evaluation error")).containsExactly("1");
     }
 

@@ -2,7 +2,6 @@ package dev.synod.cli.lsp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.spec.pluscal.PlusCalModule;
 import dev.synod.spec.pluscal.Renewal;
 import dev.synod.spec.pluscal.TranslationAcceptance;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 @Tag("sweep")
 class PlusCalEditingTest {
@@ -63,7 +63,7 @@ class PlusCalEditingTest {
     private JsonNode diagnostic(String text, String code) throws Exception {
         editor.type(module, text);
         return editor.diagnostics(module, "\"code\":\"" + code).findParents("code").stream()
-                .filter(each -> each.get("code").asText().equals(code)).findFirst().orElseThrow();
+                .filter(each -> each.get("code").asString().equals(code)).findFirst().orElseThrow();
     }
 
     private static int line(JsonNode marked) {
@@ -76,8 +76,8 @@ class PlusCalEditingTest {
         JsonNode violation = diagnostic(translated ? TRANSLATED : COUNTER, "counterexample");
         assertThat(line(violation)).isEqualTo(6);
         assertThat(violation.get("relatedInformation")).map(step -> line(step.get("location"))).endsWith(11, 11, 12, 12);
-        assertThat(violation.at("/relatedInformation/4/message").asText()).contains("Inc(self = ", "process thread");
-        assertThat(editor.command("synod.step", TestEditor.id(module)).path("result").asText()).startsWith("http");
+        assertThat(violation.at("/relatedInformation/4/message").asString()).contains("Inc(self = ", "process thread");
+        assertThat(editor.command("synod.step", TestEditor.id(module)).path("result").asString()).startsWith("http");
     }
 
     @ParameterizedTest
@@ -99,21 +99,21 @@ class PlusCalEditingTest {
     void linesAfterTheTranslationAreThoseOfTheBuffer() throws Exception {
         JsonNode violation = diagnostic(COUNTER.replace("count < 3", "count < 1"), "counterexample");
         assertThat(line(violation)).isEqualTo(15);
-        assertThat(violation.get("message").asText()).contains("Counter.tla:15:10");
+        assertThat(violation.get("message").asString()).contains("Counter.tla:15:10");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n"})
     void aPassSaysThatTheBuildFailsUntilTheActionIsApplied(String lineEnd) throws Exception {
         String edited = TRANSLATED.replace("tmp + 1", "count + 1").replace("\n", lineEnd);
-        assertThat(diagnostic(edited, "checker-note").get("message").asText()).contains("passes", "the build fails");
-        assertThat(editor.all()).filteredOn(each -> each.get("code").asText().equals("stale-translation")).hasSize(1);
+        assertThat(diagnostic(edited, "checker-note").get("message").asString()).contains("passes", "the build fails");
+        assertThat(editor.all()).filteredOn(each -> each.get("code").asString().equals("stale-translation")).hasSize(1);
         JsonNode edit = editor.ask("codeAction", module, 11, 0).findParent("newText");
         List<String> lines = List.of(edited.split("(?<=\n)"));
-        String written = String.join("", lines.subList(0, line(edit) - 1)) + edit.get("newText").asText()
+        String written = String.join("", lines.subList(0, line(edit) - 1)) + edit.get("newText").asString()
                 + String.join("", lines.subList(edit.at("/range/end/line").asInt(), lines.size()));
         assertThat(written.replace(lineEnd, "")).doesNotContain("\n");
-        assertThat(diagnostic(written, "checker-note").get("message").asText()).contains("Counter: ok", "checked: Correct, Small");
+        assertThat(diagnostic(written, "checker-note").get("message").asString()).contains("Counter: ok", "checked: Correct, Small");
         assertThat(editor.all()).hasSize(1);
         assertThat(module).hasContent(TRANSLATED);
     }
@@ -145,7 +145,7 @@ class PlusCalEditingTest {
     @Test
     void anEditOfFairnessIsChecked() throws Exception {
         Files.writeString(folder.resolve("Counter.cfg"), "SPECIFICATION Spec PROPERTY Termination");
-        assertThat(diagnostic(TRANSLATED, "counterexample").get("message").asText()).contains("`fair process`");
+        assertThat(diagnostic(TRANSLATED, "counterexample").get("message").asString()).contains("`fair process`");
         assertThat(diagnostic(TRANSLATED.replace("\nprocess", "\nfair process"), "checker-note").toString()).contains("the build fails");
     }
 
@@ -153,7 +153,7 @@ class PlusCalEditingTest {
     void anAcceptedTranslationIsCheckedAsWrittenAndNotOverwritten() throws Exception {
         Files.writeString(folder.resolve("Counter.cfg"), CONFIG + "\\* synod: accept stale-translation: Inc is made atomic");
         assertThat(diagnostic(TRANSLATED.replace("tmp[self] + 1", "count + 1"), "checker-note").toString()).contains("Counter: ok");
-        assertThat(editor.all()).map(each -> each.get("code").asText()).containsExactlyInAnyOrder("checker-note", "edited-translation");
+        assertThat(editor.all()).map(each -> each.get("code").asString()).containsExactlyInAnyOrder("checker-note", "edited-translation");
         assertThat(editor.ask("codeAction", module, 2, 0)).isEmpty();
     }
 }

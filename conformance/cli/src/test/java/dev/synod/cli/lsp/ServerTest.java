@@ -2,7 +2,6 @@ package dev.synod.cli.lsp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.management.ThreadMXBean;
 import dev.synod.prove.reports.StepStatus;
 import dev.synod.prove.reports.StepStatus.Obligation;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Edits modules in a folder with a blank in its name. */
 class ServerTest {
@@ -86,7 +86,7 @@ class ServerTest {
 
     private List<String> marks(Path file, String text, String code) throws Exception {
         editor.type(file, text);
-        return editor.diagnostics(file, code).findParents("code").stream().filter(each -> each.get("code").asText().equals(code))
+        return editor.diagnostics(file, code).findParents("code").stream().filter(each -> each.get("code").asString().equals(code))
                 .map(each -> marked(text, each)).toList();
     }
 
@@ -106,7 +106,7 @@ class ServerTest {
     void anActionOfAnotherModelIsNotUnused() throws Exception {
         editor.type(folder.resolve("MJump.cfg"), CONFIG + "CONSTANT Up <- Jump");
         editor.type(module, COUNTER.replace("Small ==", "Jump == x = 1 /\\ x' = 7\nFall == x = 2 /\\ x' = 0\nSmall =="));
-        assertThat(editor.diagnostics(module, "unused-action")).filteredOn(each -> each.get("code").asText().equals("unused-action"))
+        assertThat(editor.diagnostics(module, "unused-action")).filteredOn(each -> each.get("code").asString().equals("unused-action"))
                 .singleElement().asString().contains("Fall");
     }
 
@@ -123,18 +123,18 @@ class ServerTest {
         assertThat(marked(BASE, editor.ask("definition", module, 4, 11).get(0))).isEqualTo("Most");
         assertThat(editor.ask("hover", module, 4, 11).toString()).contains("Most == 3", "The largest value.");
         assertThat(editor.ask("references", base, 3, 0)).map(found -> found.at("/range/start/line").asInt()).containsExactly(4, 5);
-        assertThat(editor.ask("completion", module, 3, 22).findValuesAsText("label")).contains("x", "Most", "Nat", "CHOOSE");
-        assertThat(editor.ask("documentSymbol", module, 0, 0).findValuesAsText("name")).contains("x", "Init", "Up", "Small");
+        assertThat(editor.ask("completion", module, 3, 22).findValuesAsString("label")).contains("x", "Most", "Nat", "CHOOSE");
+        assertThat(editor.ask("documentSymbol", module, 0, 0).findValuesAsString("name")).contains("x", "Init", "Up", "Small");
     }
 
     @Test
     void aViolationMarksItsConjunctAndOpensInThePage() throws Exception {
         assertThat(marks(module, COUNTER.replace("x < 4", "x < 2"), "counterexample")).containsExactly("x < 2");
-        assertThat(editor.all().get(0).get("relatedInformation").findValuesAsText("message"))
+        assertThat(editor.all().get(0).get("relatedInformation").findValuesAsString("message"))
                 .containsExactly("1 Initial predicate", "2 Up", "3 Up");
         JsonNode command = editor.ask("codeAction", module, 7, 20).at("/0/command");
-        JsonNode opened = editor.command(command.get("command").asText(), command.at("/arguments/0"));
-        try (InputStream page = URI.create(opened.required("result").asText()).toURL().openStream()) {
+        JsonNode opened = editor.command(command.get("command").asString(), command.at("/arguments/0"));
+        try (InputStream page = URI.create(opened.required("result").asString()).toURL().openStream()) {
             assertThat(page).asString(StandardCharsets.UTF_8).contains("<html");
         }
         editor.type(module, COUNTER);
@@ -145,7 +145,7 @@ class ServerTest {
     void aViolationThatTheSpecificationExcludesIsUnknown() throws Exception {
         editor.type(config, "SPECIFICATION Spec INVARIANT Small");
         editor.type(module, COUNTER.replace("x < 4", "x < 2\nSpec == Init /\\ [][Next]_x /\\ [](x < 2)"));
-        assertThat(editor.diagnostics(module, "result unknown").findValuesAsText("code")).doesNotContain("counterexample");
+        assertThat(editor.diagnostics(module, "result unknown").findValuesAsString("code")).doesNotContain("counterexample");
     }
 
     @Test
@@ -196,7 +196,7 @@ class ServerTest {
     void anEndlessModelOrOneWithSideEffectsIsUndecided() throws Exception {
         try (TestEditor hasty = new TestEditor(Duration.ofMillis(100))) {
             hasty.type(module, COUNTER.replace("x < Most", "TRUE").replace("x < 4", "TRUE"));
-            assertThat(hasty.diagnostics(module, "unknown.*time limit").findValuesAsText("severity")).containsExactly("2");
+            assertThat(hasty.diagnostics(module, "unknown.*time limit").findValuesAsString("severity")).containsExactly("2");
         }
         String written = '"' + folder.resolve("written").toString().replace('\\', '/') + '"';
         for (String effect : List.of("IOExec(<<\"touch\", " + written + ">>).exitValue = 0", "JsonSerialize(" + written + ", <<1>>)",
@@ -292,7 +292,7 @@ class ServerTest {
     private List<String> statuses(String text, String summary) throws Exception {
         editor.type(proof, text);
         editor.diagnostics(proof, summary);
-        return editor.proofs("proofStepMarkers", any -> true).get(1).findValuesAsText("status");
+        return editor.proofs("proofStepMarkers", any -> true).get(1).findValuesAsString("status");
     }
 
     @Test
@@ -302,10 +302,10 @@ class ServerTest {
         assertThat(statuses(text, "is not proved")).containsExactly("failed", "failed", "proved", "proved", "omitted");
         JsonNode edit = editor.ask("codeAction", proof, 3, 0).findParent("newText");
         assertThat(marked(text, edit)).isEqualTo("OBVIOUS");
-        String fixed = text.replaceFirst("OBVIOUS", edit.get("newText").asText());
+        String fixed = text.replaceFirst("OBVIOUS", edit.get("newText").asString());
         assertThat(statuses(fixed, "is proved")).hasSize(5).containsOnly("proved");
         editor.command("tlaplus.tlaps.currentProofStep.set.lsp", TestEditor.id(proof), Map.of("start", Map.of("line", 4)));
-        assertThat(editor.proofs("currentProofStep", any -> true).at("/0/obligations/0/normalized").asText()).contains("1 < 2");
+        assertThat(editor.proofs("currentProofStep", any -> true).at("/0/obligations/0/normalized").asString()).contains("1 < 2");
         assertThat(statuses(PROOF.replaceFirst("OBVIOUS", "OMITTED").replace("OBVIOUS", ""), "is not proved"))
                 .containsExactly("missing", "omitted", "missing", "proved", "omitted");
         editor.type(base, BASE.replace("3", "0"));
@@ -316,7 +316,7 @@ class ServerTest {
     @Tag("sweep")
     void aFixKeepsTheWrittenTextAndClosingRemovesTheMarkers() throws Exception {
         statuses(PROOF.replaceFirst("OBVIOUS", "BY 1 ∈ ℕ,\n\t1 ≤ 2").replace("\n", "\r\n"), "is not proved");
-        assertThat(editor.ask("codeAction", proof, 3, 0).findValuesAsText("newText")).containsExactly("BY 1 ∈ ℕ,\r\n\t1 ≤ 2 DEF Most");
+        assertThat(editor.ask("codeAction", proof, 3, 0).findValuesAsString("newText")).containsExactly("BY 1 ∈ ℕ,\r\n\t1 ≤ 2 DEF Most");
         editor.tell("textDocument/didClose", Map.of("textDocument", TestEditor.id(proof)));
         editor.proofs("proofStepMarkers", markers -> markers.get(1).isEmpty());
     }
@@ -342,8 +342,8 @@ class ServerTest {
                 ====""";
         assertThat(statuses(text, "is not proved")).containsExactly("failed");
         JsonNode actions = editor.ask("codeAction", proof, 6, 0);
-        assertThat(actions.findValuesAsText("title")).containsExactly("Add to the invariant (not proved): was");
-        String fixed = text.replace("/\\ was \\in BOOLEAN\n             /\\ Lit", actions.findValue("newText").asText());
+        assertThat(actions.findValuesAsString("title")).containsExactly("Add to the invariant (not proved): was");
+        String fixed = text.replace("/\\ was \\in BOOLEAN\n             /\\ Lit", actions.findValue("newText").asString());
         assertThat(statuses(fixed, "is proved")).containsExactly("proved");
     }
 

@@ -2,8 +2,7 @@ package dev.synod.cli.lsp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,10 +20,12 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /** An editor with a server in this process. It shares no code with LSP4J. */
 public final class TestEditor implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     private static final int MOST_KEPT = 100;
     private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("synod.patience", 120));
 
@@ -46,7 +47,7 @@ public final class TestEditor implements AutoCloseable {
         });
         new Thread(server).start();
         new Thread(() -> listen(from)).start();
-        assertThat(request("initialize", Map.of("capabilities", Map.of())).at("/result/serverInfo/name").asText()).isEqualTo("synod");
+        assertThat(request("initialize", Map.of("capabilities", Map.of())).at("/result/serverInfo/name").asString()).isEqualTo("synod");
     }
 
     private void listen(Pipe from) {
@@ -64,9 +65,9 @@ public final class TestEditor implements AutoCloseable {
     }
 
     private synchronized void receive(JsonNode message) {
-        latest.put(message.path("method").asText("response") + message.at("/params/uri").asText(), message);
+        latest.put(message.path("method").asString("response") + message.at("/params/uri").asString(), message);
         if (message.at("/params/diagnostics").isArray()) {
-            List<JsonNode> earlier = published.computeIfAbsent(message.at("/params/uri").asText(), uri -> new ArrayList<>());
+            List<JsonNode> earlier = published.computeIfAbsent(message.at("/params/uri").asString(), uri -> new ArrayList<>());
             // The memory of a long session is measured in this process.
             if (earlier.size() < MOST_KEPT) {
                 earlier.add(message.at("/params/diagnostics"));

@@ -1,10 +1,10 @@
 package dev.synod.course.export;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.synod.course.OpenCriterion;
 import dev.synod.course.lab.Criterion;
 import dev.synod.course.lab.Lab;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /** The GitHub Actions workflow that checks a lab's open criteria, a step for each. It needs no grading service. */
 @NullMarked
@@ -46,7 +46,7 @@ final class ClassroomWorkflow {
                       if: ${{ !cancelled() }}
                       timeout-minutes: 10
                       run: mvn --batch-mode --quiet test -D%s=%s
-                    """.formatted(TextNode.valueOf(title), OpenCriterion.ONLY, ++number));
+                    """.formatted(StringNode.valueOf(title), OpenCriterion.ONLY, ++number));
         }
         return START + steps.toString().indent(STEP_INDENT);
     }

@@ -1,10 +1,5 @@
 package dev.synod.course.grade;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.dataformat.csv.CsvMapper;
-import com.fasterxml.jackson.dataformat.csv.CsvParser;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import dev.synod.files.EncodedText;
 import dev.synod.files.MarkedInput;
 import dev.synod.files.OutputFile;
@@ -19,6 +14,11 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.MappingIterator;
+import synod.shaded.jackson.dataformat.csv.CsvMapper;
+import synod.shaded.jackson.dataformat.csv.CsvReadFeature;
+import synod.shaded.jackson.dataformat.csv.CsvSchema;
 
 /**
  * The rows of a CSV file, and the dialect in which it was saved.
@@ -46,10 +46,10 @@ record Csv(List<List<String>> rows, char separator, String lineEnd, EncodedText 
         String preamble = whole.substring(0, whole.length() - text.length());
         List<Csv> readings = new ArrayList<>();
         for (char separator : new char[] {',', ';', '\t', '|'}) {
-            try (MappingIterator<List<String>> rows = new CsvMapper().readerForListOf(String.class).with(CsvParser.Feature.WRAP_AS_ARRAY)
+            try (MappingIterator<List<String>> rows = new CsvMapper().readerForListOf(String.class).with(CsvReadFeature.WRAP_AS_ARRAY)
                     .with(CsvSchema.emptySchema().withColumnSeparator(separator)).readValues(text)) {
                 readings.add(new Csv(rows.readAll(), separator, text.contains("\r\n") ? "\r\n" : "\n", saved, preamble));
-            } catch (JsonProcessingException malformed) {
+            } catch (JacksonException malformed) {
                 // This is not the file's separator.
             }
         }

@@ -1,8 +1,5 @@
 package dev.synod.course.grade;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.check.report.JUnitXml;
 import dev.synod.check.report.JUnitXml.TestCase;
 import dev.synod.course.judge.Finding;
@@ -12,6 +9,7 @@ import dev.synod.course.lab.Criterion;
 import dev.synod.course.lab.Handout;
 import dev.synod.course.submission.RefusedSubmissionException;
 import dev.synod.course.submission.Submission;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import dev.synod.trace.Printable;
 import java.io.IOException;
@@ -24,6 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * A grade for people and for programs: lines for a terminal, the {@code results.json} that Gradescope reads, JUnit's XML, and a
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
  */
 public final class GradeFiles {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
 
     private final Grade grade;
 

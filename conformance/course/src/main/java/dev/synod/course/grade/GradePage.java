@@ -1,8 +1,5 @@
 package dev.synod.course.grade;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.course.judge.Schedules;
 import dev.synod.course.refinement.Example;
 import dev.synod.files.OutputFile;
@@ -25,6 +22,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** A student's page: a report on the failing runs, whose first page is the grade. {@code grade.js} draws that with the report's views. */
 @NullMarked

@@ -1,12 +1,11 @@
 package dev.synod.course.judge;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.synod.files.Json;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /**
  * The files with which a run of submitted TLA+ is opened. They are copies of what was graded, since a submission need not contain the
@@ -16,18 +15,14 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record RunModel(Map<String, String> files, String module, String configuration) {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     /** The key in the source of a run's header whose value is the model, as the text of a JSON object. */
     private static final String KEY = "gradedModel";
 
     /** Returns the model of a run; empty if the run is one of code. */
     static Optional<RunModel> of(byte[] run) {
-        try {
-            JsonNode model = JSON.readTree(run).path("source").path(KEY);
-            return model.isTextual() ? Optional.of(JSON.readValue(model.textValue(), RunModel.class)) : Optional.empty();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        JsonNode model = JSON.readTree(run).path("source").path(KEY);
+        return model.isString() ? Optional.of(JSON.readValue(model.stringValue(), RunModel.class)) : Optional.empty();
     }
 
     /** Returns a run with this model in its header. */

@@ -1,18 +1,17 @@
 package dev.synod.course.judge;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.synod.files.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Edits the source in the header of a run's trace. */
 @NullMarked
 final class RunSource {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
 
     private RunSource() {
     }
@@ -30,10 +29,6 @@ final class RunSource {
     }
 
     private static JsonNode header(byte[] run) {
-        try {
-            return JSON.readTree(run);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return JSON.readTree(run);
     }
 }

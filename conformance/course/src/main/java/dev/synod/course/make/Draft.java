@@ -1,10 +1,8 @@
 package dev.synod.course.make;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.course.lab.CodeFile;
 import dev.synod.course.lab.Lab;
+import dev.synod.files.Json;
 import dev.synod.files.NewFiles;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.manifest.ModuleScan;
@@ -21,11 +19,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** The files of a lab that is being made. */
 @NullMarked
 public final class Draft {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     private static final int POINTS = 100;
 
     private final ObjectNode lab = JSON.createObjectNode();
@@ -71,8 +73,8 @@ public final class Draft {
 
     /** Puts the modules that the lab names into its starter, so that no later command needs their directory. */
     public void include(Path specs) throws IOException {
-        for (com.fasterxml.jackson.databind.JsonNode named : lab.path("specifications")) {
-            Path module = specs.resolve(named.asText());
+        for (JsonNode named : lab.path("specifications")) {
+            Path module = specs.resolve(named.asString(""));
             for (Path used : ModuleScan.files(module, List.of())) {
                 Path place = used.startsWith(specs) ? used : module.resolveSibling(used.getFileName());
                 file(Lab.STARTER + "/specs/" + specs.relativize(place).toString().replace('\\', '/'),
@@ -144,7 +146,7 @@ public final class Draft {
         return "{\n" + String.join(",\n", lines) + "\n}\n";
     }
 
-    private static String spaced(com.fasterxml.jackson.databind.JsonNode value) {
+    private static String spaced(JsonNode value) {
         List<String> parts = new ArrayList<>();
         if (value.isObject()) {
             value.properties().forEach(field -> parts.add(JSON.valueToTree(field.getKey()) + ": " + spaced(field.getValue())));

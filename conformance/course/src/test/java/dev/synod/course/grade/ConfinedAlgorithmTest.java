@@ -3,10 +3,9 @@ package dev.synod.course.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.course.lab.Lab;
 import dev.synod.course.lab.Labs;
+import dev.synod.files.Json;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.web.report.Browser;
 import dev.synod.web.step.Session;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** A student's code on the stepping page. */
 class ConfinedAlgorithmTest {
@@ -36,7 +36,7 @@ class ConfinedAlgorithmTest {
     }
 
     private static JsonNode randomRun(ConfinedAlgorithm code) {
-        return session(code).execute(new ObjectMapper().createObjectNode().put("command", "random").put("count", 20).put("seed", 1))
+        return session(code).execute(Json.MAPPER.createObjectNode().put("command", "random").put("count", 20).put("seed", 1))
                 .get("view");
     }
 
@@ -83,8 +83,8 @@ class ConfinedAlgorithmTest {
             try (ConfinedAlgorithm code = ConfinedAlgorithm.of(students, "paxos", project)) {
                 JsonNode view = randomRun(code);
                 assertThat(view.get("step").asInt()).isEqualTo(20);
-                assertThat(view.findValuesAsText("forbidden")).doesNotContain("true");
-                assertThat(view.get("actions").findValuesAsText("open")).noneMatch(reason -> reason.contains("Exception"));
+                assertThat(view.findValuesAsString("forbidden")).doesNotContain("true");
+                assertThat(view.get("actions").findValuesAsString("open")).noneMatch(reason -> reason.contains("Exception"));
             }
             handIn(teachers.named("paxos"),
                     text -> text.replaceFirst("}\\s*$", "boolean peek() { return new java.io.File(\"x\").exists(); } }"));

@@ -2,10 +2,9 @@ package dev.synod.course.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.course.lab.Lab;
 import dev.synod.course.lab.LabSkeleton;
+import dev.synod.files.Json;
 import dev.synod.web.report.Browser;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** A course's submissions, graded in one go. */
 class CourseTest {
@@ -31,8 +31,8 @@ class CourseTest {
 
         new Course(lab, Path.of("..", "..", "specs"), folder.resolve("out")).grade(folder.resolve("in"), 1, grade -> { });
 
-        JsonNode results = new ObjectMapper().readTree(folder.resolve("out/carl/results.json").toFile());
-        assertThat(results.at("/tests/0/output").asText()).contains("false     holds[p]", "  cause     ");
+        JsonNode results = Json.MAPPER.readTree(folder.resolve("out/carl/results.json").toFile());
+        assertThat(results.at("/tests/0/output").asString()).contains("false     holds[p]", "  cause     ");
     }
 
     @Test
@@ -56,10 +56,10 @@ class CourseTest {
                 "submission,points,\"giving\",\"taking\",\"every-run\",remark",
                 "\"'=cmd\",0,0,0,0,\"It does not compile.\"", "\"ada\",10,4,2,4,\"\"", "\"bert\",4,4,0,0,\"\"");
 
-        JsonNode results = new ObjectMapper().readTree(folder.resolve("out/bert/results.json").toFile());
+        JsonNode results = Json.MAPPER.readTree(folder.resolve("out/bert/results.json").toFile());
         assertThat(results.get("score").asInt()).isEqualTo(4);
         assertThat(results.at("/tests/1/max_score").asInt()).isEqualTo(2);
-        assertThat(results.at("/tests/1/output").asText()).contains("Part 2, taking: a step is wrong.");
+        assertThat(results.at("/tests/1/output").asString()).contains("Part 2, taking: a step is wrong.");
         assertThat(folder.resolve("out/bert/index.html")).content()
                 .doesNotContain("synod-page-", Path.of(System.getProperty("java.io.tmpdir"), "synod").toString());
         try (Browser browser = Browser.start(folder)) {

@@ -3,7 +3,6 @@ package dev.synod.course.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.course.lab.Lab;
 import dev.synod.course.submission.Submission;
 import dev.synod.files.OutputFile;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Every entry of a download gets its points, or a row that says why not. */
 class DownloadTest {

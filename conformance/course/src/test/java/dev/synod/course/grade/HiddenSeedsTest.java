@@ -2,11 +2,10 @@ package dev.synod.course.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.course.judge.FirstServiceRun;
 import dev.synod.course.lab.Criterion;
 import dev.synod.course.lab.Lab;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,11 +16,13 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Nothing that a student gets back has a hidden seed, or a number near one. */
 @Tag("sweep")
 class HiddenSeedsTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     private static final long SEED = 731_904_628_550_417_293L;
     /** A seed plus the index of a run, or of a criterion, has the same leading digits. */
     private static final int LEADING_DIGITS = 12;

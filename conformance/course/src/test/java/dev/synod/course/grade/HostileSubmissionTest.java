@@ -2,11 +2,10 @@ package dev.synod.course.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.course.lab.Lab;
 import dev.synod.course.submission.Limits;
 import dev.synod.course.submission.Submission;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Solutions that try to get points in another way. Each begins with the right solution, which alone would get all. */
 class HostileSubmissionTest {
@@ -185,11 +185,11 @@ class HostileSubmissionTest {
         assertThat(story(grade)).contains("method    exit, RicartAgrawala.java:50", "Enter(p").doesNotContain("seed");
 
         new GradeFiles(grade).gradescope(folder.resolve("results.json"));
-        JsonNode results = new ObjectMapper().readTree(folder.resolve("results.json").toFile());
+        JsonNode results = Json.MAPPER.readTree(folder.resolve("results.json").toFile());
         assertThat(results.toString()).contains("RicartAgrawala.java:50").doesNotContain("seed").doesNotContainPattern("\\b7[1-8]\\d\\d\\b");
-        assertThat(results.at("/tests/3/visibility").asText()).isEqualTo("after_published");
-        assertThat(results.at("/tests/4/visibility").asText()).isEqualTo("visible");
-        assertThat(results.get("stdout_visibility").asText()).isEqualTo("hidden");
+        assertThat(results.at("/tests/3/visibility").asString()).isEqualTo("after_published");
+        assertThat(results.at("/tests/4/visibility").asString()).isEqualTo("visible");
+        assertThat(results.get("stdout_visibility").asString()).isEqualTo("hidden");
     }
 
     private static String story(Grade grade) {

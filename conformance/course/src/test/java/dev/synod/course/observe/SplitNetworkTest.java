@@ -2,8 +2,6 @@ package dev.synod.course.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.audit.observe.Claim;
 import dev.synod.audit.observe.ObservedSpec;
 import dev.synod.audit.observe.RunStates;
@@ -16,6 +14,7 @@ import dev.synod.explore.drive.Driver;
 import dev.synod.explore.drive.SpecBehaviour;
 import dev.synod.explore.explorer.Exploration;
 import dev.synod.explore.explorer.Explorer;
+import dev.synod.files.Json;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.Action;
 import dev.synod.runtime.AlgorithmProvider;
@@ -45,6 +44,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /** All users of the translation of states accept a network whose messages are in several variables. */
 @NullMarked
@@ -231,7 +232,7 @@ class SplitNetworkTest {
         module(answer);
         Session session = new Session(new StepTarget.Algorithm(ensemble, new StepTarget.Options(null, null, null,
                 new SpecFolders(List.of(folder)), List.of(), List.of(), null, Map.of(), null)));
-        ObjectMapper json = new ObjectMapper();
+        ObjectMapper json = Json.MAPPER;
         for (String action : List.of("Call", "Answer")) {
             JsonNode choices = session.execute(json.valueToTree(Map.of("command", "view", "filter", action)))
                     .at("/view/choices");
@@ -241,7 +242,7 @@ class SplitNetworkTest {
         JsonNode result = session.execute(json.valueToTree(
                 Map.of("command", "evaluate", "text", "<<{m.type : m \\in calls}, {m.type : m \\in answers}>>")));
 
-        assertThat(result.path("value").asText()).as("%s", result).isEqualTo("<<{\"Calling\"}, {\"Answered\"}>>");
+        assertThat(result.path("value").asString()).as("%s", result).isEqualTo("<<{\"Calling\"}, {\"Answered\"}>>");
     }
 
     @Test

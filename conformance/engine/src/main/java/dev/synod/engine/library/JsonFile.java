@@ -1,10 +1,5 @@
 package dev.synod.engine.library;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.EvalException;
@@ -22,11 +17,17 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.JsonParser;
+import synod.shaded.jackson.core.JsonToken;
+import synod.shaded.jackson.core.ObjectReadContext;
+import synod.shaded.jackson.core.exc.StreamReadException;
+import synod.shaded.jackson.core.json.JsonFactory;
 
 /** The value of a JSON or NDJSON file, and the lines of its objects and arrays. */
 @NullMarked
 final class JsonFile {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults().build();
     /** A number with a greater exponent is not expanded to an integer. */
     private static final int MOST_ZEROS = 100;
 
@@ -63,35 +64,33 @@ final class JsonFile {
     }
 
     private Value parse(String text) {
-        try (JsonParser parser = JSON.createParser(text)) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), text)) {
             Value parsed = next(parser, parser.nextToken());
             if (parser.nextToken() != null) {
-                throw new JsonParseException(parser, "more text after the JSON value");
+                throw new StreamReadException(parser, "more text after the JSON value");
             }
             return parsed;
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             int line = linesBefore + (e.getLocation() == null ? 1 : e.getLocation().getLineNr());
             throw new EvalException(name + ":" + line + ": " + e.getOriginalMessage());
-        } catch (IOException e) {
-            throw new EvalException(name + ": " + e.getMessage());
         }
     }
 
-    private Value next(JsonParser parser, @Nullable JsonToken token) throws IOException {
+    private Value next(JsonParser parser, @Nullable JsonToken token) {
         if (token == null) {
-            throw new JsonParseException(parser, "no JSON value");
+            throw new StreamReadException(parser, "no JSON value");
         }
         return switch (token) {
             case START_ARRAY, START_OBJECT -> container(parser);
-            case VALUE_STRING -> string(parser.getText());
+            case VALUE_STRING -> string(parser.getString());
             case VALUE_NUMBER_INT -> IntValue.of(parser.getBigIntegerValue());
             case VALUE_NUMBER_FLOAT -> decimal(parser.getDecimalValue().stripTrailingZeros());
             case VALUE_TRUE, VALUE_FALSE -> BoolValue.of(parser.getBooleanValue());
-            default -> throw new JsonParseException(parser, parser.getText() + " has no value in TLA+");
+            default -> throw new StreamReadException(parser, parser.getString() + " has no value in TLA+");
         };
     }
 
-    private Value container(JsonParser parser) throws IOException {
+    private Value container(JsonParser parser) {
         int line = linesBefore + parser.currentTokenLocation().getLineNr();
         FunctionValue container = parser.currentToken() == JsonToken.START_ARRAY ? array(parser) : object(parser);
         // All empty ones may be the same object.

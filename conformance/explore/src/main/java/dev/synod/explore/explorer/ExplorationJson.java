@@ -1,9 +1,5 @@
 package dev.synod.explore.explorer;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.explore.explorer.Exploration.Departure;
 import dev.synod.explore.explorer.Exploration.Difference;
 import dev.synod.explore.explorer.Explorer.RandomWalks;
@@ -11,6 +7,10 @@ import dev.synod.replay.report.TraceJson;
 import dev.synod.runtime.system.SmallModel;
 import java.util.Locale;
 import java.util.Optional;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** An exploration for machines: the facts of {@link ExplorationStory}. */
 public final class ExplorationJson {

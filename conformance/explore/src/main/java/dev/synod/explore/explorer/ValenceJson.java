@@ -1,14 +1,14 @@
 package dev.synod.explore.explorer;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.explore.explorer.Valences.Picture;
 import dev.synod.explore.explorer.Valences.Run;
 import dev.synod.replay.result.Verdict;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Valences for machines: the facts of {@link ValenceStory}, and what a page draws. */
 public final class ValenceJson {

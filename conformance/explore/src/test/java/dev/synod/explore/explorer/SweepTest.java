@@ -91,7 +91,7 @@ class SweepTest {
         assertThat(e.outcome()).isEqualTo(Outcome.DIFFERENT);
         assertThat(e.instance()).hasValue("graph=" + RING);
         assertThat(e.reason()).endsWith("in the instance graph=" + RING);
-        assertThat(ExplorationJson.of(e, null).path("instance").asText()).isEqualTo("graph=" + RING);
+        assertThat(ExplorationJson.of(e, null).path("instance").asString()).isEqualTo("graph=" + RING);
     }
 
     @Tag("sweep")

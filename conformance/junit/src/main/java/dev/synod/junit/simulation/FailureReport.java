@@ -1,7 +1,6 @@
 package dev.synod.junit.simulation;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import dev.synod.junit.TraceReplay;
 import dev.synod.junit.support.FailureFrames;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.AssertionFailedError;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Keeps the files of a failed run, and writes the message of the test's failure. */
 @NullMarked
@@ -59,7 +59,7 @@ final class FailureReport {
             return finding.trace();
         }
         int end = finding.trace().indexOf('\n');
-        ObjectNode header = (ObjectNode) new ObjectMapper().readTree(finding.trace().substring(0, end));
+        ObjectNode header = (ObjectNode) Json.MAPPER.readTree(finding.trace().substring(0, end));
         ObjectNode source = header.get("source") instanceof ObjectNode present ? present : header.putObject("source");
         if (isStall) {
             source.put("failure", finding.reason() + "\n" + finding.details());

@@ -1,6 +1,5 @@
 package dev.synod.junit.simulation;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.junit.simulation.RunJudge.Judged;
 import dev.synod.junit.simulation.Schedule.Event;
 import dev.synod.junit.simulation.Simulator.Aimed;
@@ -37,6 +36,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.AssertionFailedError;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * Simulates a system under random faults, and validates the trace of each run. It is a mutable builder, for one thread.

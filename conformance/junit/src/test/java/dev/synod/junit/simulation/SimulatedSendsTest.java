@@ -3,8 +3,7 @@ package dev.synod.junit.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.replay.Replayer;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.trace.Tracer;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** A simulation checks the nodes' messages once the trace names its network, and keeps their fates for the pages. */
 @NullMarked
@@ -143,7 +143,7 @@ class SimulatedSendsTest {
 
     private static JsonNode keptRun(String failure) throws IOException {
         Path kept = Path.of(failure.replaceFirst("(?s).*\n  trace +([^\n]*).*", "$1"));
-        return new ObjectMapper().readTree(Files.readAllLines(kept).get(0)).at("/source/simulation");
+        return Json.MAPPER.readTree(Files.readAllLines(kept).get(0)).at("/source/simulation");
     }
 
     @Test
@@ -154,7 +154,7 @@ class SimulatedSendsTest {
                     .getMessage();
             JsonNode run = keptRun(message);
 
-            assertThat(run.get("messages").findValuesAsText("fate"))
+            assertThat(run.get("messages").findValuesAsString("fate"))
                     .startsWith("lost", "delivered", "down", "cut", "down", "delivered");
             assertThat(run.at("/messages/1")).hasToString("""
                     {"from":"a","to":"c","text":"News[dest=c, value=1]","sent":10,"sentAfter":1,"fate":"delivered",\

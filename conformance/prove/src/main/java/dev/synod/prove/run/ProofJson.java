@@ -1,8 +1,5 @@
 package dev.synod.prove.run;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.counterexamples.Candidate;
 import dev.synod.prove.induction.Suggestion;
@@ -21,6 +18,9 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** The results of {@code synod prove} as JSON. Each result belongs to the module that was begun last. */
 @NullMarked

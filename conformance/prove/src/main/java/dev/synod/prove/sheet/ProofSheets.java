@@ -1,7 +1,6 @@
 package dev.synod.prove.sheet;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.prove.backends.InductionOptions;
 import dev.synod.prove.backends.ProofSettings;
 import dev.synod.prove.induction.ConjunctNeeds;
@@ -42,6 +41,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /**
  * Proves a module as {@code synod prove} does, and describes the result for a page.
@@ -51,7 +52,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record ProofSheets(Path work, List<Path> library, ProofSettings settings, Consumer<String> progress) {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     /** In a proof that fails, a cell may be false although it has no counterexample yet. It is not worth more time. */
     private static final Duration FAILING = Duration.ofSeconds(1);
     /** The kernel gets so many times the limit for a case of a proof. An undecided proof has already had that time in vain. */

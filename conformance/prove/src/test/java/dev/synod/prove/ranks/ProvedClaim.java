@@ -1,7 +1,6 @@
 package dev.synod.prove.ranks;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.prove.kernel.obligations.TemporalTheorems;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** A claim of a {@code claims.json} that cites theorems, each as "X_proof: THEOREM". */
 record ProvedClaim(Path folder, String kind, String sentence, List<String> references) {
@@ -26,12 +26,12 @@ record ProvedClaim(Path folder, String kind, String sentence, List<String> refer
         try (Stream<Path> files = Files.walk(SPECS)) {
             for (Path file : files.filter(each -> each.endsWith("claims.json"))
                     .filter(each -> !SPECS.relativize(each).startsWith("target")).sorted().toList()) {
-                for (JsonNode claim : new ObjectMapper().readTree(file.toFile()).path("claims")) {
+                for (JsonNode claim : Json.MAPPER.readTree(file.toFile()).path("claims")) {
                     List<String> references = new ArrayList<>();
-                    claim.path("theorems").forEach(theorem -> references.add(theorem.asText()));
+                    claim.path("theorems").forEach(theorem -> references.add(theorem.asString()));
                     if (!references.isEmpty()) {
-                        claims.add(new ProvedClaim(file.getParent(), claim.path("kind").asText(),
-                                claim.path("claim").asText(), references));
+                        claims.add(new ProvedClaim(file.getParent(), claim.path("kind").asString(),
+                                claim.path("claim").asString(), references));
                     }
                 }
             }

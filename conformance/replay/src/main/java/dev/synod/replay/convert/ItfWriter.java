@@ -1,8 +1,5 @@
 package dev.synod.replay.convert;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.StreamWriteFeature;
 import dev.synod.replay.ReplayListener;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.SpecSession;
@@ -12,13 +9,17 @@ import dev.synod.replay.source.SpecException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.TraceSource;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import synod.shaded.jackson.core.JsonGenerator;
+import synod.shaded.jackson.core.ObjectWriteContext;
+import synod.shaded.jackson.core.StreamWriteFeature;
+import synod.shaded.jackson.core.exc.JacksonIOException;
+import synod.shaded.jackson.core.json.JsonFactory;
 
 /**
  * Writes the behaviour that explains a trace in the Informal Trace Format (ITF, Apalache's ADR 15): every variable of the
@@ -29,7 +30,7 @@ import java.util.TreeSet;
  * them under {@code modelValues}, so that this project's reader knows them again.
  */
 public final class ItfWriter {
-    private static final JsonFactory JSON = JsonFactory.builder().disable(StreamWriteFeature.AUTO_CLOSE_TARGET).build();
+    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults().disable(StreamWriteFeature.AUTO_CLOSE_TARGET).build();
 
     private final TraceHeader header;
     private final Set<String> modelValues = new TreeSet<>();
@@ -37,13 +38,13 @@ public final class ItfWriter {
     private long ambiguous = -1;
     private int states;
 
-    private ItfWriter(TraceHeader header, OutputStream out) throws IOException {
+    private ItfWriter(TraceHeader header, OutputStream out) {
         this.header = header;
         header.constants().values().forEach(this::collect);
         if (header.nullConstant() != null) {
             modelValues.add(header.nullConstant());
         }
-        json = JSON.createGenerator(out);
+        json = JSON.createGenerator(ObjectWriteContext.empty(), out);
     }
 
     /**
@@ -74,8 +75,8 @@ public final class ItfWriter {
             ReplayResult result = replayer.withRule(TraceRule.NONE).replay(trace, writer.listener());
             writer.end();
             return new Outcome(result, writer.ambiguous, writer.states);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        } catch (JacksonIOException e) {
+            throw new UncheckedIOException(e.getCause());
         }
     }
 
@@ -83,13 +84,13 @@ public final class ItfWriter {
         return (events, session) -> {
             try {
                 state(events, session);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+            } catch (JacksonIOException e) {
+                throw new UncheckedIOException(e.getCause());
             }
         };
     }
 
-    private void state(long events, SpecSession session) throws IOException {
+    private void state(long events, SpecSession session) {
         if (ambiguous < 0 && session.candidates() > 1) {
             ambiguous = events;
             states = session.candidates();
@@ -102,8 +103,8 @@ public final class ItfWriter {
             begin(List.copyOf(state.keySet()));
         }
         json.writeStartObject();
-        json.writeObjectFieldStart("#meta");
-        json.writeNumberField("index", events);
+        json.writeObjectPropertyStart("#meta");
+        json.writeNumberProperty("index", events);
         json.writeEndObject();
         for (Map.Entry<String, Value> c : header.constants().entrySet()) {
             field(c.getKey(), c.getValue());
@@ -118,12 +119,12 @@ public final class ItfWriter {
         json.writeRaw('\n');
     }
 
-    private void begin(List<String> variables) throws IOException {
+    private void begin(List<String> variables) {
         json.writeStartObject();
-        json.writeObjectFieldStart("#meta");
-        json.writeStringField("format", "ITF");
-        json.writeStringField("format-description", "https://apalache-mc.org/docs/adr/015adr-trace.html");
-        json.writeStringField("source", header.spec());
+        json.writeObjectPropertyStart("#meta");
+        json.writeStringProperty("format", "ITF");
+        json.writeStringProperty("format-description", "https://apalache-mc.org/docs/adr/015adr-trace.html");
+        json.writeStringProperty("source", header.spec());
         names("modelValues", modelValues);
         json.writeEndObject();
         Set<String> params = new java.util.LinkedHashSet<>(header.constants().keySet());
@@ -132,12 +133,12 @@ public final class ItfWriter {
         }
         names("params", params);
         names("vars", variables);
-        json.writeArrayFieldStart("states");
+        json.writeArrayPropertyStart("states");
         json.writeRaw('\n');
     }
 
-    private void end() throws IOException {
-        if (json.getOutputContext().inArray()) {
+    private void end() {
+        if (json.streamWriteContext().inArray()) {
             json.writeEndArray();
             json.writeEndObject();
             json.writeRaw('\n');
@@ -145,8 +146,8 @@ public final class ItfWriter {
         json.flush();
     }
 
-    private void names(String field, Iterable<String> names) throws IOException {
-        json.writeArrayFieldStart(field);
+    private void names(String field, Iterable<String> names) {
+        json.writeArrayPropertyStart(field);
         for (String name : names) {
             json.writeString(name);
         }
@@ -170,15 +171,15 @@ public final class ItfWriter {
         }
     }
 
-    private void field(String name, Value value) throws IOException {
-        json.writeFieldName(name);
+    private void field(String name, Value value) {
+        json.writeName(name);
         write(value);
     }
 
-    private void write(Value value) throws IOException {
+    private void write(Value value) {
         if (value instanceof Value.Int || value instanceof Value.BigInt) {
             json.writeStartObject();
-            json.writeStringField("#bigint", value.toString());
+            json.writeStringProperty("#bigint", value.toString());
             json.writeEndObject();
         } else if (value instanceof Value.Bool b) {
             json.writeBoolean(b.value());
@@ -204,7 +205,7 @@ public final class ItfWriter {
             encoded("#tup", t.elements());
         } else if (value instanceof Value.Fun f) {
             json.writeStartObject();
-            json.writeArrayFieldStart("#map");
+            json.writeArrayPropertyStart("#map");
             for (Value.Entry e : f.entries()) {
                 json.writeStartArray();
                 write(e.key());
@@ -218,9 +219,9 @@ public final class ItfWriter {
         }
     }
 
-    private void encoded(String key, List<Value> elements) throws IOException {
+    private void encoded(String key, List<Value> elements) {
         json.writeStartObject();
-        json.writeArrayFieldStart(key);
+        json.writeArrayPropertyStart(key);
         for (Value element : elements) {
             write(element);
         }

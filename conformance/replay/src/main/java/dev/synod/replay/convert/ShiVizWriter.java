@@ -1,7 +1,6 @@
 package dev.synod.replay.convert;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.TraceSource;
@@ -9,6 +8,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /**
  * Writes a trace as a log for ShiViz, which draws it as a space-time diagram (Beschastnikh, Wang, Brun and Ernst,
@@ -21,7 +22,7 @@ public final class ShiVizWriter {
     /** How ShiViz reads an event. */
     public static final String PATTERN = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
 
     private ShiVizWriter() {}
 
@@ -49,7 +50,7 @@ public final class ShiVizWriter {
         }
     }
 
-    private static String clock(TraceEvent event) throws JsonProcessingException {
+    private static String clock(TraceEvent event) throws JacksonException {
         Map<String, Long> known = new java.util.LinkedHashMap<>(event.clock());
         // ShiViz takes an entry for a host to say that there is one.
         known.values().removeIf(count -> count == 0);

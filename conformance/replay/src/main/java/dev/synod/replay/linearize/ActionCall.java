@@ -1,7 +1,5 @@
 package dev.synod.replay.linearize;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
@@ -22,6 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.NullNode;
 
 /**
  * A recorded call as an action with some of its arguments.

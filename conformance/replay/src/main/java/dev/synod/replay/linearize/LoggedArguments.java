@@ -1,14 +1,7 @@
 package dev.synod.replay.linearize;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.history.Call;
-import dev.synod.trace.reader.syntax.Nodes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,6 +13,12 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.MissingNode;
+import synod.shaded.jackson.databind.node.NullNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Gives the parameters of an action the key, the input and the result of a logged call, in this order or by their names. */
 @NullMarked
@@ -48,7 +47,7 @@ final class LoggedArguments {
             JsonNode input = call.invocation().value();
             JsonNode output = call.last().value();
             if (call.succeeded() && !output.isNull() && !output.equals(input)) {
-                (input.isContainerNode() && fills(output, input) ? filledIn : withResults).add(entry.function());
+                (input.isContainer() && fills(output, input) ? filledIn : withResults).add(entry.function());
                 addResultPlaces(input, output, JsonPointer.empty(), resultPlaces(entry.function()));
             }
             if (!input.isNull()) {
@@ -68,7 +67,7 @@ final class LoggedArguments {
         if (input.isArray() && fills(output, input)) {
             IntStream.range(0, input.size()).forEach(i -> addResultPlaces(input.get(i), output.get(i), below(place, "" + i), found));
         } else if (input.isObject()) {
-            Nodes.properties(output).forEach(field ->
+            output.properties().forEach(field ->
                     addResultPlaces(input.path(field.getKey()), field.getValue(), below(place, field.getKey()), found));
         } else if ((input.isNull() || input.isMissingNode()) && !output.isNull()) {
             found.add(place);
@@ -100,11 +99,11 @@ final class LoggedArguments {
     }
 
     private static boolean fills(JsonNode output, JsonNode input) {
-        if (!input.isContainerNode() || input.getNodeType() != output.getNodeType() || input.size() != output.size()) {
+        if (!input.isContainer() || input.getNodeType() != output.getNodeType() || input.size() != output.size()) {
             return input.isNull() && !output.isMissingNode() || input.equals(output);
         }
         return input.isArray() ? IntStream.range(0, input.size()).allMatch(i -> fills(output.get(i), input.get(i)))
-                : Nodes.properties(input).stream().allMatch(field -> fills(output.path(field.getKey()), field.getValue()));
+                : input.properties().stream().allMatch(field -> fills(output.path(field.getKey()), field.getValue()));
     }
 
     /** Returns whether an argument of a call has parts that only its missing completion would have given. */
@@ -122,7 +121,7 @@ final class LoggedArguments {
     }
 
     private static boolean has(JsonNode json, Predicate<JsonNode> wanted) {
-        return wanted.test(json) || Nodes.values(json).anyMatch(part -> has(part, wanted));
+        return wanted.test(json) || json.valueStream().anyMatch(part -> has(part, wanted));
     }
 
     /** Returns the values by parameter. A call that has not returned may lack its results. */
@@ -130,7 +129,7 @@ final class LoggedArguments {
         String function = call.invocation().function();
         JsonNode output = call.succeeded() ? call.last().value() : null;
         JsonNode input = call.invocation().value();
-        if (output != null && input.isContainerNode() && fills(output, input)) {
+        if (output != null && input.isContainer() && fills(output, input)) {
             input = output;
         } else if (output == null) {
             input = withResultsMissing(function, input, parameters);
@@ -170,7 +169,7 @@ final class LoggedArguments {
     }
 
     private static boolean namesOnly(JsonNode json, List<String> parameters) {
-        return json.isObject() && !json.isEmpty() && Nodes.properties(json).stream().allMatch(field -> parameters.contains(field.getKey()));
+        return json.isObject() && !json.isEmpty() && json.properties().stream().allMatch(field -> parameters.contains(field.getKey()));
     }
 
     private static boolean agrees(JsonNode record, Map<String, JsonNode> named) {
@@ -179,7 +178,7 @@ final class LoggedArguments {
     }
 
     private static void take(JsonNode record, Map<String, JsonNode> named, List<String> left) {
-        Nodes.properties(record).forEach(field -> named.put(field.getKey(), field.getValue()));
+        record.properties().forEach(field -> named.put(field.getKey(), field.getValue()));
         left.removeAll(named.keySet());
     }
 
@@ -190,8 +189,8 @@ final class LoggedArguments {
         }
         int nested = input.size() == 2 && wanted > 2 && input.get(1).isArray() ? 1 + input.get(1).size() : 0;
         if (nested == wanted && !hasResult || nested == wanted - 1 && nested > 2) {
-            return Stream.concat(Stream.of(input.get(0)), Nodes.values(input.get(1))).toList();
+            return Stream.concat(Stream.of(input.get(0)), input.get(1).valueStream()).toList();
         }
-        return input.size() == wanted || input.size() == wanted - 1 ? Nodes.values(input).toList() : List.of(input);
+        return input.size() == wanted || input.size() == wanted - 1 ? input.valueStream().toList() : List.of(input);
     }
 }

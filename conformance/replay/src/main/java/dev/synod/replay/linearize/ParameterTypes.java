@@ -1,6 +1,5 @@
 package dev.synod.replay.linearize;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.IntValue;
@@ -33,6 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * Reads logged values with the types of mappings. The types of a parameter are those of the constant sets over which it ranges. A value of

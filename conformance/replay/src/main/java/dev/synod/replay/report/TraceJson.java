@@ -1,10 +1,6 @@
 package dev.synod.replay.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.Json;
 import dev.synod.replay.result.Attempt;
 import dev.synod.replay.result.Cause;
 import dev.synod.replay.result.Coverage;
@@ -22,11 +18,16 @@ import dev.synod.trace.reader.SkippedLines;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Writes the result of a trace as JSON: the facts of {@link TraceText}, and all that it leaves out for length. */
 @NullMarked
 public final class TraceJson {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private TraceJson() {}

@@ -1,8 +1,5 @@
 package dev.synod.replay.generated;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
@@ -10,6 +7,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /** The ways to write the record of a line, each with the keys of a mapping that read it. */
 @NullMarked
@@ -45,10 +45,10 @@ enum LineSyntax {
         return switch (this) {
             case JSON -> record.toString();
             case PREFIXED_JSON -> "[main] INFO " + record;
-            case LOGFMT -> entries(record, (key, value) -> key + "=" + (value.isValueNode() ? value.asText()
-                    : TextNode.valueOf(value.toString())), " ");
-            case PATTERN, ANCHORED_PATTERN -> "[main] INFO " + record.get("e").asText() + ":" + fields.stream().filter(record::has)
-                    .map(field -> " " + field + " " + (record.get(field).isValueNode() ? record.get(field).asText() : record.get(field)))
+            case LOGFMT -> entries(record, (key, value) -> key + "=" + (value.isValueNode() ? value.asString()
+                    : StringNode.valueOf(value.toString())), " ");
+            case PATTERN, ANCHORED_PATTERN -> "[main] INFO " + record.get("e").asString() + ":" + fields.stream().filter(record::has)
+                    .map(field -> " " + field + " " + (record.get(field).isValueNode() ? record.get(field).asString() : record.get(field)))
                     .collect(Collectors.joining()) + " with " + record.get("u");
             case TLA -> tla(record);
             case EDN -> edn(record);

@@ -1,10 +1,5 @@
 package dev.synod.replay.generated;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.synod.trace.Value;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
@@ -22,6 +17,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /** A run as logs, with a random syntax and random features of mappings. */
 @NullMarked
@@ -134,13 +134,13 @@ final class MappedLogs {
     }
 
     private void describeSteps() {
-        mapping.set("node", random.nextBoolean() ? nodeField() : TextNode.valueOf("/n"));
+        mapping.set("node", random.nextBoolean() ? nodeField() : StringNode.valueOf("/n"));
         ObjectNode arguments = mapping.putObject("arguments").putObject("*");
         String at = selects ? "/u/[key=u]/value" : "/u";
         if (selects) {
             mapping.putArray("ignore").add("/u/[key=noise]");
         }
-        arguments.set("u", random.nextBoolean() ? TextNode.valueOf(at) : JSON.objectNode().put("at", at).put("type", "Int"));
+        arguments.set("u", random.nextBoolean() ? StringNode.valueOf(at) : JSON.objectNode().put("at", at).put("type", "Int"));
         if (random.nextBoolean()) {
             mapping.put("self", "n");
         }
@@ -313,7 +313,7 @@ final class MappedLogs {
     String mappingOfRuns(Layout layout, Split split) {
         ObjectNode runs = JSON.objectNode();
         return ordered(layout).set("runs", switch (split) {
-            case END -> TextNode.valueOf("end");
+            case END -> StringNode.valueOf("end");
             case DELIMITER -> runs.put("delimiter", "^=====$");
             case START -> runs.<JsonNode>set("start", JSON.objectNode().put("/e", "begin"));
             case FIRST -> runs.<JsonNode>set("first", JSON.objectNode().put("/run", 1));
@@ -367,7 +367,7 @@ final class MappedLogs {
             function.entries().forEach(e -> object.set(GeneratedSpec.name(e.key()), plain(e.value(), partial)));
             return object;
         }
-        return TextNode.valueOf(GeneratedSpec.name(value));
+        return StringNode.valueOf(GeneratedSpec.name(value));
     }
 
     private void write() {

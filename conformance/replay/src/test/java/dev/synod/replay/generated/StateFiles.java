@@ -1,35 +1,30 @@
 package dev.synod.replay.generated;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.Json;
 import dev.synod.trace.Value;
 import dev.synod.trace.ValueJson;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Writes the states of a run as Quint, Apalache and TLC do. */
 @NullMarked
 final class StateFiles {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final ObjectMapper MAPPER = Json.MAPPER;
 
     private StateFiles() {}
 
     /** Returns a value in the Informal Trace Format. */
     static JsonNode itf(Value value) {
-        try {
-            return MAPPER.readTree(ValueJson.text(value));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return MAPPER.readTree(ValueJson.text(value));
     }
 
     /** Returns the behaviour with Quint's record of the actions; the names of its variables begin with a prefix. */

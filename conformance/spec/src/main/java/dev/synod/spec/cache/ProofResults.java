@@ -1,9 +1,6 @@
 package dev.synod.spec.cache;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.source.SharedModules;
 import java.io.IOException;
@@ -15,6 +12,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * Records the verdict of the last proof of each module, for tools that show results and prove nothing. These need not
@@ -22,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ProofResults {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
 
     private final Path folder;
 
@@ -116,12 +118,12 @@ public final class ProofResults {
     /** Returns the result for a module as it is now. A record that cannot be read counts as missing. */
     public Result of(Path module) {
         try {
-            JsonNode record = JSON.readTree(file(module).toFile());
+            JsonNode record = JSON.readTree(Files.readAllBytes(file(module)));
             List<Path> library = new ArrayList<>();
-            record.path("library").forEach(entry -> library.add(Path.of(entry.asText())));
-            Result verdict = Result.valueOf(record.path("verdict").asText().toUpperCase(Locale.ROOT));
-            return inputs(module, library).equals(record.path("inputs").asText()) ? verdict : Result.STALE;
-        } catch (IOException | IllegalArgumentException e) {
+            record.path("library").forEach(entry -> library.add(Path.of(entry.asString(""))));
+            Result verdict = Result.valueOf(record.path("verdict").asString("").toUpperCase(Locale.ROOT));
+            return inputs(module, library).equals(record.path("inputs").asString("")) ? verdict : Result.STALE;
+        } catch (JacksonException | IOException | IllegalArgumentException e) {
             return Result.NOT_RUN;
         }
     }
@@ -138,8 +140,8 @@ public final class ProofResults {
 
     private Optional<JsonNode> list(Path module, String key) {
         try {
-            return Optional.ofNullable(JSON.readTree(file(module).toFile()).get(key)).filter(JsonNode::isArray);
-        } catch (IOException e) {
+            return Optional.ofNullable(JSON.readTree(Files.readAllBytes(file(module))).get(key)).filter(JsonNode::isArray);
+        } catch (JacksonException | IOException e) {
             return Optional.empty();
         }
     }

@@ -1,18 +1,17 @@
 package dev.synod.spec.manifest;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import synod.shaded.jackson.core.JsonParser;
+import synod.shaded.jackson.core.JsonToken;
+import synod.shaded.jackson.core.ObjectReadContext;
+import synod.shaded.jackson.core.json.JsonFactory;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /**
  * The text of a JSON file in which some values are set. Everything else stays as it is, to the last blank: order of keys,
@@ -20,7 +19,7 @@ import java.util.TreeMap;
  */
 public final class JsonText {
 
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults().build();
     private static final String INDENT = "  ";
 
     private final String text;
@@ -59,15 +58,13 @@ public final class JsonText {
      */
     public JsonText(String text) {
         this.text = text;
-        try (JsonParser parser = JSON.createParser(text)) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), text)) {
             parser.nextToken();
             root = node(parser);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
-    private Node node(JsonParser parser) throws IOException {
+    private Node node(JsonParser parser) {
         int start = (int) parser.currentTokenLocation().getCharOffset();
         Map<String, Node> fields = new LinkedHashMap<>();
         List<Node> items = new ArrayList<>();
@@ -83,7 +80,7 @@ public final class JsonText {
                 items.add(node(parser));
             }
         } else {
-            scalar = parser.getText();
+            scalar = parser.getString();
         }
         parser.finishToken();
         return new Node(start, (int) parser.currentLocation().getCharOffset(), fields, items, scalar);
@@ -138,7 +135,7 @@ public final class JsonText {
 
     /** Adds a field at the end of an object, on lines of its own. An object takes one such edit. */
     public void append(Node object, String key, JsonNode value) {
-        append(object, List.copyOf(object.fields().values()), TextNode.valueOf(key) + ": ", value);
+        append(object, List.copyOf(object.fields().values()), StringNode.valueOf(key) + ": ", value);
     }
 
     private void append(Node container, List<Node> children, String label, JsonNode value) {
@@ -162,7 +159,7 @@ public final class JsonText {
             return "[" + String.join(", ", parts) + "]";
         }
         String inner = lineBreak + INDENT;
-        value.fieldNames().forEachRemaining(key -> parts.add(inner + TextNode.valueOf(key) + ": " + written(value.get(key), inner)));
+        value.propertyNames().forEach(key -> parts.add(inner + StringNode.valueOf(key) + ": " + written(value.get(key), inner)));
         return parts.isEmpty() ? value.toString() : "{" + String.join(",", parts) + lineBreak + "}";
     }
 

@@ -1,20 +1,20 @@
 package dev.synod.spec.manifest;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.synod.files.EncodedText;
 import dev.synod.files.MarkedInput;
 import dev.synod.spec.text.UnusableInputException;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.JsonParser;
+import synod.shaded.jackson.core.JsonToken;
+import synod.shaded.jackson.core.ObjectReadContext;
+import synod.shaded.jackson.core.TokenStreamLocation;
+import synod.shaded.jackson.core.json.JsonFactory;
 
 /**
  * A JSON value that knows its place in the file, for error messages.
@@ -24,14 +24,14 @@ import java.util.Map;
  */
 public final class LocatedJson {
 
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults().build();
 
     private final Path file;
     private final String path;
-    private final JsonLocation location;
+    private final TokenStreamLocation location;
     private final Object content;
 
-    private LocatedJson(Path file, String path, JsonLocation location, Object content) {
+    private LocatedJson(Path file, String path, TokenStreamLocation location, Object content) {
         this.file = file;
         this.path = path;
         this.location = location;
@@ -52,7 +52,7 @@ public final class LocatedJson {
             throw new UnusableInputException(file + ":" + text.line(EncodedText.firstMalformed(text.escaped())), EncodedText.FOUND,
                     EncodedText.EXPECTED, EncodedText.REMEDY);
         }
-        try (JsonParser parser = JSON.createParser(text.text())) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), text.text())) {
             parser.nextToken();
             if (parser.currentToken() == null) {
                 throw new UnusableInputException(file.toString(), "an empty file", "a JSON object",
@@ -63,15 +63,13 @@ public final class LocatedJson {
                 throw broken(file, parser.currentTokenLocation(), "more text after the end of the object");
             }
             return value;
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw broken(file, e.getLocation(), problem(e));
-        } catch (IOException e) {
-            throw broken(file, null, e.getMessage());
         }
     }
 
     /** Returns what is wrong with a text that is no JSON, without the names of the parser's own parts and settings. */
-    public static String problem(JsonProcessingException e) {
+    public static String problem(JacksonException e) {
         return e.getOriginalMessage().replaceFirst("^Unexpected end-of-input.*", "the text ends too early")
                 .replaceFirst("^Unexpected character \\((.*) \\(code .*?\\)\\): (?:was expecting|expected) ", "$1 instead of ")
                 .replaceFirst("^Trailing token.*", "more than one value")
@@ -79,17 +77,17 @@ public final class LocatedJson {
                 .replaceFirst("^Unrecognized token (.*?): .*", "$1 is not a value");
     }
 
-    private static UnusableInputException broken(Path file, JsonLocation at, String found) {
+    private static UnusableInputException broken(Path file, TokenStreamLocation at, String found) {
         String where = at == null ? file.toString() : file + ":" + at.getLineNr() + ":" + at.getColumnNr();
         return new UnusableInputException(where, found, "JSON", "correct the syntax");
     }
 
-    private static LocatedJson value(Path file, String path, JsonParser parser) throws IOException {
-        JsonLocation location = parser.currentTokenLocation();
+    private static LocatedJson value(Path file, String path, JsonParser parser) {
+        TokenStreamLocation location = parser.currentTokenLocation();
         Object content = switch (parser.currentToken()) {
             case START_OBJECT -> object(file, path, parser);
             case START_ARRAY -> array(file, path, parser);
-            case VALUE_STRING -> parser.getText();
+            case VALUE_STRING -> parser.getString();
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getDecimalValue();
             case VALUE_TRUE -> Boolean.TRUE;
             case VALUE_FALSE -> Boolean.FALSE;
@@ -98,11 +96,11 @@ public final class LocatedJson {
         return new LocatedJson(file, path, location, content);
     }
 
-    private static Map<String, LocatedJson> object(Path file, String path, JsonParser parser) throws IOException {
+    private static Map<String, LocatedJson> object(Path file, String path, JsonParser parser) {
         Map<String, LocatedJson> fields = new LinkedHashMap<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String name = parser.currentName();
-            JsonLocation at = parser.currentTokenLocation();
+            TokenStreamLocation at = parser.currentTokenLocation();
             parser.nextToken();
             LocatedJson field = value(file, path.isEmpty() ? name : path + "." + name, parser);
             if (fields.put(name, field) != null) {
@@ -112,7 +110,7 @@ public final class LocatedJson {
         return fields;
     }
 
-    private static List<LocatedJson> array(Path file, String path, JsonParser parser) throws IOException {
+    private static List<LocatedJson> array(Path file, String path, JsonParser parser) {
         List<LocatedJson> items = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             items.add(value(file, path + "[" + items.size() + "]", parser));

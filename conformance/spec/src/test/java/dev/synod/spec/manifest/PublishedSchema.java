@@ -1,6 +1,5 @@
 package dev.synod.spec.manifest;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** A JSON schema that a file has to fit. */
 public final class PublishedSchema {

@@ -3,8 +3,7 @@ package dev.synod.spec.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.Json;
 import dev.synod.spec.text.UnusableInputException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,12 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 class SiblingsReaderTest {
     private static final PublishedSchema SCHEMA = new PublishedSchema(SiblingsReader.class, "siblings.schema.json");
     private static final PublishedSchema MANIFEST_SCHEMA = new PublishedSchema(SiblingsReaderTest.class, "/schema/manifest.schema.json");
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
 
     private static final String MANIFEST = """
             {
@@ -328,7 +329,7 @@ class SiblingsReaderTest {
         assertThat(SCHEMA.errors(JSON.readTree(GOOD))).isEmpty();
         Set<String> keys = new TreeSet<>();
         try (InputStream in = SiblingsReader.class.getResourceAsStream("siblings.schema.json")) {
-            JSON.readTree(in).at("/properties/siblings/items/properties").fieldNames().forEachRemaining(keys::add);
+            JSON.readTree(in).at("/properties/siblings/items/properties").propertyNames().forEach(keys::add);
         }
         assertThat(keys).isEqualTo(new TreeSet<>(SiblingsReader.KEYS));
 

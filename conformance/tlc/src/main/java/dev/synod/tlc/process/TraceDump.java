@@ -1,6 +1,6 @@
 package dev.synod.tlc.process;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.config.TlaValue;
 import dev.synod.tlc.output.TlcPrinter;
@@ -29,7 +29,7 @@ record TraceDump(String format, Path file) {
         }
         List<State> states = steps.get(steps.size() - 1).number() < steps.size() ? steps.subList(0, steps.size() - 1) : steps;
         String text = switch (format) {
-            case "json" -> new ObjectMapper().writeValueAsString(new TreeMap<>(
+            case "json" -> Json.MAPPER.writeValueAsString(new TreeMap<>(
                     Map.of("counterexample", plain(graph(states, steps)), "vars", steps.get(0).variables().keySet())));
             case "tla" -> module("CounterExample", graph(states, steps));
             case "tlcplain" -> module("Trace", new TlaValue.Tuple(states.stream().map(TraceDump::values).toList()));

@@ -1,10 +1,8 @@
 package dev.synod.trace.reader;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.mapping.ValueRewriter;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.TlcCounterexample;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** What Apalache writes into a behaviour beyond the Informal Trace Format. */
 @NullMarked
@@ -42,7 +43,7 @@ final class ApalacheOutput {
     /** Returns the auxiliary variables of a counterexample to a temporal property; none for any other behaviour. */
     static List<String> auxiliary(JsonNode behaviour) {
         List<String> variables = new ArrayList<>();
-        behaviour.path("vars").forEach(name -> variables.add(name.asText()));
+        behaviour.path("vars").forEach(name -> variables.add(JsonTrees.text(name)));
         return variables.contains(IN_LOOP) ? variables.stream().filter(AUXILIARY.asMatchPredicate()).toList() : List.of();
     }
 
@@ -55,10 +56,10 @@ final class ApalacheOutput {
         if (auxiliary.isEmpty() || !behaviour.path("states").isArray()) {
             return behaviour;
         }
-        ObjectNode lasso = behaviour.deepCopy();
+        ObjectNode lasso = (ObjectNode) behaviour.deepCopy();
         ArrayNode variables = lasso.putArray("vars");
         for (JsonNode name : behaviour.path("vars")) {
-            if (!auxiliary.contains(name.asText())) {
+            if (!auxiliary.contains(JsonTrees.text(name))) {
                 variables.add(name);
             }
         }
@@ -71,7 +72,7 @@ final class ApalacheOutput {
                 return behaviour;
             }
             // The step that sets the flag saves the state that it leaves, and the behaviour ends in that state again.
-            if (loop < 0 && own.path(IN_LOOP).asBoolean()) {
+            if (loop < 0 && own.path(IN_LOOP).asBoolean(false)) {
                 loop = Math.max(0, states.size() - 1);
             }
             int line = own.path("#meta").path(TlcCounterexample.LINE).asInt(++number);

@@ -1,8 +1,5 @@
 package dev.synod.trace.reader;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.mapping.EventMapper;
 import dev.synod.trace.reader.mapping.LoadedMapping;
@@ -25,6 +22,9 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** The records of one run in memory, which can be read again with one line changed or dropped. The files stay as they are. */
 @NullMarked
@@ -72,7 +72,7 @@ public final class EditableRun {
         EditableRun editable = new EditableRun(null);
         traces.forEach((file, text) -> editable.read(file, LogRecords.of(text.get(), file, LogSyntax.JSON)).stream()
                 .filter(line -> line.json().has("n"))
-                .forEach(line -> editable.add(file, line, line.json().path("action").asText("any action"))));
+                .forEach(line -> editable.add(file, line, line.json().path("action").asString("any action"))));
         return editable;
     }
 

@@ -1,12 +1,11 @@
 package dev.synod.trace.reader;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.history.Operations;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,6 +17,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.MissingNode;
 
 /**
  * Presents the {@link Operations} of a history as a trace of the bundled specification of a register or of a map with append.
@@ -79,8 +80,8 @@ final class HistoryReader implements TraceSource {
         private long overwrittenBefore;
 
         Call(JsonNode invocation, long line) {
-            this.process = invocation.path("process").asText();
-            this.function = invocation.path("f").asText();
+            this.process = JsonTrees.text(invocation.path("process"));
+            this.function = JsonTrees.text(invocation.path("f"));
             this.invocation = invocation;
             this.value = invocation.path("value");
             this.invoked = line;
@@ -130,7 +131,7 @@ final class HistoryReader implements TraceSource {
         for (Call call : calls) {
             TreeSet<String> ofKey = results.computeIfAbsent(key(call), key -> new TreeSet<>());
             if (call.reads() && call.outcome.equals("ok")) {
-                ofKey.add(call.value.asText(""));
+                ofKey.add(call.value.asString(""));
             }
         }
         Map<Value, Value> longest = new LinkedHashMap<>();
@@ -164,7 +165,7 @@ final class HistoryReader implements TraceSource {
             calls.add(call);
             timed.add(Map.entry(read.start(), call));
             if (read.completion() != null) {
-                call.outcome = read.last().json().path("type").asText();
+                call.outcome = JsonTrees.text(read.last().json().path("type"));
                 call.completed = read.last().line();
                 call.returned = read.last().value();
             }
@@ -206,7 +207,7 @@ final class HistoryReader implements TraceSource {
 
     private String key(Call call) {
         JsonNode key = independent ? call.invocation.at("/value/0") : call.invocation.path("key");
-        return key.isMissingNode() ? ONLY_KEY : key.isTextual() ? key.textValue() : key.toString();
+        return key.isMissingNode() ? ONLY_KEY : key.isString() ? key.stringValue() : key.toString();
     }
 
     /** Notes when a value is written, and says of a call that returns whether the value it needs is certainly not there. */
@@ -228,7 +229,7 @@ final class HistoryReader implements TraceSource {
     private Value.Rec operation(Call call) {
         JsonNode value = independent ? call.value.path(1) : call.value;
         boolean cas = call.function.equals("cas");
-        if (cas && !isPair(value) || MAP.contains(call.function) && !value.isTextual() && !(call.reads() && value.isNull())) {
+        if (cas && !isPair(value) || MAP.contains(call.function) && !value.isString() && !(call.reads() && value.isNull())) {
             throw error(call.reads() ? call.completed : call.invoked, "the value " + value + " of " + call.function,
                     cas ? "[expected new]" : "a string", "Correct the history");
         }
@@ -237,14 +238,15 @@ final class HistoryReader implements TraceSource {
         if (cas) {
             fields.put("expected", text(value.get(0)));
         }
-        fields.put("value", MAP.contains(call.function) ? Value.of(value.asText("")) : text(cas ? value.get(1) : value));
+        fields.put("value", MAP.contains(call.function) ? Value.of(value.asString("")) : text(cas ? value.get(1) : value));
         return new Value.Rec(fields);
     }
 
     /** A string that could be taken for another value keeps its quotes. */
     private static Value text(JsonNode value) {
         return Value.of(value.isNull() || value.isMissingNode() ? "nil"
-                : value.isTextual() && value.textValue().matches("(?!(nil|true|false)$)[A-Za-z].*") ? value.textValue() : value.toString());
+                : value.isString() && value.stringValue().matches("(?!(nil|true|false)$)[A-Za-z].*")
+                ? value.stringValue() : value.toString());
     }
 
     @Override

@@ -1,9 +1,5 @@
 package dev.synod.trace.reader;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
@@ -17,11 +13,9 @@ import dev.synod.trace.reader.mapping.ValueRewriter;
 import dev.synod.trace.reader.syntax.InputLimits;
 import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.Mismatch;
-import dev.synod.trace.reader.syntax.Nodes;
 import dev.synod.trace.reader.syntax.TlcCounterexample;
 import dev.synod.trace.reader.syntax.ValueType;
 import dev.synod.trace.reader.syntax.WholeFile;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * Reads a behaviour in the Informal Trace Format (ITF) of Apalache and Quint, in which each state gives every variable.
@@ -75,7 +73,7 @@ public final class ItfReader implements TraceSource {
         this.constants = constants;
         this.name = name;
         this.given = given;
-        for (Map.Entry<String, JsonNode> e : Nodes.properties(root)) {
+        for (Map.Entry<String, JsonNode> e : root.properties()) {
             if (!Set.of("#meta", "params", "vars", "states", "loop").contains(e.getKey())) {
                 throw error(1, "the key \"" + e.getKey() + '"', "one of #meta, params, vars, states, loop", "Correct the key");
             }
@@ -187,11 +185,9 @@ public final class ItfReader implements TraceSource {
             JsonNode behaviour = TlcCounterexample.isDump(root) ? TlcCounterexample.ofDump(root, name) : root;
             noteLines(behaviour.path("states"), lines);
             return behaviour;
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new TraceFormatException(name, e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNr()), 0,
                     InputLimits.problem(e), "a behaviour in the Informal Trace Format", "Correct the file, or write it again");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
@@ -216,15 +212,15 @@ public final class ItfReader implements TraceSource {
     }
 
     private static JsonNode variants(JsonNode json) {
-        if (json.size() == 2 && json.path("tag").isTextual() && json.has("value")) {
-            return JsonTrees.tagged(json.get("tag").textValue(), variants(json.get("value")));
+        if (json.size() == 2 && json.path("tag").isString() && json.has("value")) {
+            return JsonTrees.tagged(json.get("tag").stringValue(null), variants(json.get("value")));
         } else if (json.isArray()) {
             ArrayNode array = JsonTrees.NODES.arrayNode();
             json.forEach(element -> array.add(variants(element)));
             return array;
         }
         ObjectNode object = JsonTrees.NODES.objectNode();
-        Nodes.properties(json).forEach(e -> object.set(e.getKey(), variants(e.getValue())));
+        json.properties().forEach(e -> object.set(e.getKey(), variants(e.getValue())));
         return json.isObject() ? object : json;
     }
 
@@ -232,14 +228,14 @@ public final class ItfReader implements TraceSource {
         if (!state.isObject()) {
             throw error(number, state.toString(), "a state, {\"variable\":value,...}", "Correct the state");
         }
-        ObjectNode copy = state.deepCopy();
+        ObjectNode copy = (ObjectNode) state.deepCopy();
         copy.remove("#meta");
         for (String variable : declared) {
             if (!copy.has(variable)) {
                 throw error(number, "a state without " + variable, "a value for each of vars", "Write the file again");
             }
         }
-        for (Map.Entry<String, JsonNode> e : Nodes.properties(copy)) {
+        for (Map.Entry<String, JsonNode> e : copy.properties()) {
             if (!declared.contains(e.getKey()) && !params.contains(e.getKey())) {
                 throw error(number, "a value of " + e.getKey(), "only variables that vars lists", "List it under vars");
             }
@@ -273,10 +269,10 @@ public final class ItfReader implements TraceSource {
     private List<String> strings(JsonNode names) {
         List<String> found = new ArrayList<>();
         for (JsonNode n : names) {
-            if (!n.isTextual()) {
+            if (!n.isString()) {
                 throw error(1, n.toString(), "a name", "Correct the file");
             }
-            found.add(n.textValue());
+            found.add(n.stringValue());
         }
         return found;
     }

@@ -1,7 +1,5 @@
 package dev.synod.trace.reader;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
@@ -24,6 +22,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.MissingNode;
 
 /**
  * Reads a log that another program wrote, as a mapping says. Of a log with one record a line it holds one line in memory, unless
@@ -172,7 +172,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
                     coming.cutOff();
                 }
             } else {
-                LineErrors.reading(name, records.line(), json.isTextual() ? () -> text(json.textValue()) : () -> take(json));
+                LineErrors.reading(name, records.line(), json.isString() ? () -> text(json.stringValue()) : () -> take(json));
             }
         }
         return coming.poll();
@@ -281,12 +281,12 @@ public final class MappedReader extends MappedLog implements TraceSource {
 
     private void requireEnd() {
         for (JsonNode more = live ? null : records.next(); more != null || records.cutShort(); more = records.next()) {
-            if (more == null || !more.isTextual()) {
+            if (more == null || !more.isString()) {
                 throw new TraceFormatException(name, records.line(), 0, "another line",
                         "the end of the file after the line that ends the log",
                         "Correct the mapping's \"end\", or say \"runs\":\"end\" if the file has several runs");
             }
-            text(more.textValue());
+            text(more.stringValue(null));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.synod.trace.reader;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.mapping.LineCopier;
@@ -19,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * Tells how to read the log of another program as a trace: where in a line the node, the action, its arguments, the clock and the

@@ -2,8 +2,6 @@ package dev.synod.trace.reader;
 
 import static dev.synod.trace.reader.mapping.DraftText.quoted;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.SpecShape.Kind;
 import dev.synod.trace.reader.SpecShape.Parameter;
@@ -13,8 +11,8 @@ import dev.synod.trace.reader.mapping.DraftRuns;
 import dev.synod.trace.reader.mapping.DraftText;
 import dev.synod.trace.reader.mapping.NameMatch;
 import dev.synod.trace.reader.mapping.UncheckedFields;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.LogSample;
-import dev.synod.trace.reader.syntax.Nodes;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,6 +32,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Drafts a mapping from a log and a specification. It matches fields by name and shape, and marks what it guessed or could not match. */
 @NullMarked
@@ -165,7 +165,7 @@ public final class MappingDraft {
         byAction.clear();
         events = log.records;
         text.entry("format", quoted(Mapping.FORMAT), null);
-        Nodes.properties(log.syntax).forEach(e -> text.entry(e.getKey(), e.getValue().toString(),
+        log.syntax.properties().forEach(e -> text.entry(e.getKey(), e.getValue().toString(),
                 e.getKey().equals("pattern") ? "one alternative for each form of line" : null));
         if (!spec.constants().isEmpty()) {
             text.todo("give the constants " + String.join(", ", spec.constants()) + " by --cfg or under \"constants\"");
@@ -226,7 +226,7 @@ public final class MappingDraft {
 
     private List<List<JsonPointer>> ids(JsonPointer action) {
         Set<String> named = log.words(action).stream().filter(name -> actionFor(name).isPresent()).collect(Collectors.toSet());
-        List<JsonNode> steps = log.records.stream().filter(record -> named.contains(record.at(action).asText())).toList();
+        List<JsonNode> steps = log.records.stream().filter(record -> named.contains(JsonTrees.text(record.at(action)))).toList();
         // The values that the specification knows are parts of one run, such as its nodes.
         return DraftRuns.ids(steps, action, log.fields.keySet().stream()
                 .filter(field -> !field.equals(action) && inAll(field, steps) && !isInVariable(field) && !log.words(field).isEmpty())
@@ -272,7 +272,7 @@ public final class MappingDraft {
         log.words(field).forEach(logged -> actionFor(logged).filter(action -> NameMatch.rating(logged, action) == 1)
                 .ifPresent(unnamed::remove));
         for (String logged : log.words(field)) {
-            List<JsonNode> records = events.stream().filter(record -> record.at(field).asText().equals(logged)).toList();
+            List<JsonNode> records = events.stream().filter(record -> JsonTrees.text(record.at(field)).equals(logged)).toList();
             name(logged, records, unnamed);
         }
         text.close();
@@ -357,8 +357,9 @@ public final class MappingDraft {
     private void order() {
         JsonPointer owner = node;
         for (JsonPointer field : unread()) {
-            if (owner != null && key(field).matches("(?i)v?c|.*clock") && events.stream().allMatch(record -> record.at(field).isTextual()
-                    ? record.at(field).asText().startsWith("{") : record.at(field).path(record.at(owner).asText()).isIntegralNumber())) {
+            if (owner != null && key(field).matches("(?i)v?c|.*clock") && events.stream().allMatch(record -> record.at(field).isString()
+                    ? JsonTrees.text(record.at(field)).startsWith("{")
+                    : record.at(field).path(JsonTrees.text(record.at(owner))).isIntegralNumber())) {
                 read.add(field);
                 nodeSelects = true;
                 text.entry("clock", quoted(field), null);
@@ -401,7 +402,7 @@ public final class MappingDraft {
                     && keeps(action + " lists " + parameter.name(), line(records.get(0)))) {
                 int index = parameters.indexOf(parameter);
                 arguments.add(list);
-                addArgument(action, Nodes.below(list, Integer.toString(index)));
+                addArgument(action, list.appendProperty(Integer.toString(index)));
                 text.entry(parameter.name(), "{\"at\": " + quoted(list + "/" + index)
                         + (areModelValues(arrays.stream().map(array -> array.get(index)).toList()) ? ", \"type\": \"MODEL\"" : "")
                         + (arrays.size() < records.size() ? ", \"optional\": true}" : "}"), "by its position");
@@ -485,22 +486,22 @@ public final class MappingDraft {
     private @Nullable String type(JsonPointer field, @Nullable Kind kind) {
         List<JsonNode> values = log.values(field);
         if (values.stream().allMatch(JsonNode::isArray)) {
-            List<JsonNode> elements = values.stream().flatMap(Nodes::values).toList();
+            List<JsonNode> elements = values.stream().flatMap(JsonNode::valueStream).toList();
             String element = areModelValues(elements) ? "MODEL" : "Any";
             return kind == Kind.SET ? "Set(" + element + ")" : element.equals("Any") ? null : "Seq(MODEL)";
         }
-        return areModelValues(values) ? "MODEL" : kind == Kind.INTEGER && values.stream().anyMatch(JsonNode::isTextual) ? "Int" : null;
+        return areModelValues(values) ? "MODEL" : kind == Kind.INTEGER && values.stream().anyMatch(JsonNode::isString) ? "Int" : null;
     }
 
     private boolean areModelValues(List<JsonNode> values) {
-        return !values.isEmpty() && values.stream().allMatch(value -> value.isTextual() && spec.modelValues().contains(value.textValue()));
+        return !values.isEmpty() && values.stream().allMatch(value -> value.isString() && spec.modelValues().contains(value.stringValue()));
     }
 
     private static boolean fits(JsonNode value, Kind kind) {
         return value.isNull() || switch (kind) {
-            case INTEGER -> value.isIntegralNumber() || value.asText().matches("-?\\d+");
+            case INTEGER -> value.isIntegralNumber() || JsonTrees.text(value).matches("-?\\d+");
             case BOOLEAN -> value.isBoolean();
-            case STRING -> value.isTextual();
+            case STRING -> value.isString();
             case SET, SEQUENCE -> value.isArray() || value.isObject() && !LogSample.isGroup(value);
             case RECORD -> value.isObject();
             case UNKNOWN -> value.isValueNode() || value.isArray() || !LogSample.isGroup(value);
@@ -513,11 +514,11 @@ public final class MappingDraft {
     private Use use(JsonPointer field, Shape shape) {
         List<JsonNode> values = log.values(field);
         if (values.stream().allMatch(JsonNode::isArray) && values.stream().anyMatch(value -> !value.isEmpty())
-                && values.stream().flatMap(Nodes::values).allMatch(update -> update.has("op") && update.has("path"))) {
+                && values.stream().flatMap(JsonNode::valueStream).allMatch(update -> update.has("op") && update.has("path"))) {
             return Use.UPDATES;
         } else if (shape.function() && shape.kind() != Kind.RECORD && values.stream().allMatch(value -> value.isObject()
-                && Nodes.values(value).allMatch(entry -> fits(entry, shape.kind())))
-                && values.stream().map(value -> Nodes.properties(value).stream().map(Map.Entry::getKey).toList()).flatMap(List::stream)
+                && value.valueStream().allMatch(entry -> fits(entry, shape.kind())))
+                && values.stream().map(value -> value.properties().stream().map(Map.Entry::getKey).toList()).flatMap(List::stream)
                         .allMatch(key -> node == null || log.words(node).contains(key))) {
             return Use.WHOLE_FUNCTION;
         } else if (shape.function() && node == null) {
@@ -582,7 +583,7 @@ public final class MappingDraft {
         }
         String type = type(match.field(), match.shape().kind());
         if (use == Use.WHOLE_FUNCTION) {
-            List<String> keys = Nodes.properties(log.values(match.field()).get(0)).stream().map(Map.Entry::getKey).toList();
+            List<String> keys = log.values(match.field()).get(0).properties().stream().map(Map.Entry::getKey).toList();
             type = (spec.modelValues().containsAll(keys) ? "MODEL" : keys.stream().allMatch(key -> key.matches("\\d+")) ? "Int" : "Str")
                     + (match.shape().kind() == Kind.SET ? " -> Set(Any)" : " -> Any");
         }

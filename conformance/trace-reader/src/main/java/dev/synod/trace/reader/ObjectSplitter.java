@@ -1,7 +1,5 @@
 package dev.synod.trace.reader;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.RunLines.Line;
 import dev.synod.trace.reader.mapping.EventMapper;
@@ -23,6 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Splits one section of a file by the ids of its lines, as they are read. No line is left out. */
 @NullMarked

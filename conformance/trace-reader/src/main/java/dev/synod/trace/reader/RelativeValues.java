@@ -1,6 +1,5 @@
 package dev.synod.trace.reader;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * Makes the changes of {@code relative} events whole again. They are changes of the value that the same file gave last, which is not the
@@ -36,7 +36,7 @@ final class RelativeValues {
      */
     static void refuseInMappedLog(JsonNode record, String log, long line) {
         JsonNode state = record.path("state");
-        if (record.path("relative").booleanValue() && (state.findValue("#plus") != null || state.findValue("#except") != null)) {
+        if (record.path("relative").booleanValue(false) && (state.findValue("#plus") != null || state.findValue("#except") != null)) {
             throw new TraceFormatException(log, line, 0, "a tracer's event with only the changes of a large set or map",
                     "whole values in a log that is read through a mapping", "Replay the trace without the mapping");
         }

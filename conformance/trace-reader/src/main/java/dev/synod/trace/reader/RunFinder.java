@@ -1,7 +1,5 @@
 package dev.synod.trace.reader;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.RunRecords.Part;
 import dev.synod.trace.reader.mapping.Condition;
@@ -27,6 +25,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Finds the runs in some logs. Runs with the same number and id in different logs are one run. */
 @NullMarked

@@ -1,6 +1,5 @@
 package dev.synod.trace.reader;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.syntax.PackedRecords;
 import dev.synod.trace.reader.syntax.Records;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** The records of one run in one file, in memory. */
 @NullMarked

@@ -1,13 +1,12 @@
 package dev.synod.trace.reader;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.RunLines.Line;
 import dev.synod.trace.reader.mapping.LoadedMapping;
 import dev.synod.trace.reader.mapping.RunKeys;
 import dev.synod.trace.reader.syntax.Delimiter;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.LogRecords;
 import dev.synod.trace.reader.syntax.PackedRecords;
 import dev.synod.trace.reader.syntax.Records;
@@ -16,6 +15,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.MissingNode;
 
 /** Splits the records of a file into runs: first into sections at lines, and then each section by a field. No line is left out. */
 @NullMarked
@@ -109,7 +110,7 @@ final class RunSplitter {
             section.mayBeEarlier = false;
         }
         if (json instanceof Delimiter) {
-            section.name = json.asText();
+            section.name = JsonTrees.text(json);
         } else if (json.isObject() && mapping.ends(json) && keys.id(json) == null && endsSections()) {
             section.end = line;
             close();

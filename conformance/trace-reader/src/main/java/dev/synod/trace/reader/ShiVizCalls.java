@@ -1,13 +1,11 @@
 package dev.synod.trace.reader;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import dev.synod.trace.ValueJson;
 import dev.synod.trace.reader.syntax.Mismatch;
-import dev.synod.trace.reader.syntax.Nodes;
 import dev.synod.trace.reader.syntax.TlaLiterals;
 import dev.synod.trace.reader.syntax.ValueType;
 import java.io.InputStream;
@@ -18,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Reads a ShiViz log without a mapping: the text of each event is an action, {@code Name} or {@code Name(p = value, ...)}. */
 @NullMarked
@@ -50,7 +49,7 @@ final class ShiVizCalls extends ForwardingTrace {
             }
             Map<String, Value> args = new LinkedHashMap<>();
             if (call.group(2) != null && !call.group(2).isBlank()) {
-                for (Map.Entry<String, JsonNode> e : Nodes.properties(TlaLiterals.equations(call.group(2)))) {
+                for (Map.Entry<String, JsonNode> e : TlaLiterals.equations(call.group(2)).properties()) {
                     args.put(e.getKey(), ValueType.Any.ANY.read(e.getValue()));
                 }
             }

@@ -1,9 +1,5 @@
 package dev.synod.trace.reader;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.io.JsonEOFException;
 import dev.synod.trace.Printable;
 import dev.synod.trace.SentMessage;
 import dev.synod.trace.TraceEnding;
@@ -18,7 +14,6 @@ import dev.synod.trace.reader.syntax.HeaderParser;
 import dev.synod.trace.reader.syntax.HeldEvents;
 import dev.synod.trace.reader.syntax.InputLimits;
 import dev.synod.trace.reader.syntax.JsonLine;
-import dev.synod.trace.reader.syntax.LimitedJson;
 import dev.synod.trace.reader.syntax.Lines;
 import dev.synod.trace.reader.syntax.PlainEvents;
 import dev.synod.trace.reader.syntax.RewindableInput;
@@ -36,6 +31,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.JsonParser;
+import synod.shaded.jackson.core.ObjectReadContext;
+import synod.shaded.jackson.core.exc.StreamConstraintsException;
+import synod.shaded.jackson.core.exc.UnexpectedEndOfInputException;
+import synod.shaded.jackson.core.json.JsonFactory;
 
 /**
  * Reads a trace event by event, each with the messages of its send lines. If its events give rows or ids that the header lacks, it is read
@@ -51,7 +52,7 @@ public final class TraceReader implements TraceSource {
     /** The longest line that is read, in bytes. */
     public static final int MAX_LINE = Lines.MAX_LINE;
 
-    private static final JsonFactory JSON = InputLimits.json(JsonFactory.builder());
+    private static final JsonFactory JSON = InputLimits.json(JsonFactory.builderWithJackson2Defaults());
 
     private final Lines lines;
     private final String name;
@@ -379,7 +380,7 @@ public final class TraceReader implements TraceSource {
             if (encoding != null) {
                 throw encoding;
             }
-            JsonParser json = JSON.createParser(text.buffer, text.start, text.length);
+            JsonParser json = JSON.createParser(ObjectReadContext.empty(), text.buffer, text.start, text.length);
             JsonLine line = new JsonLine(json, name, text.number);
             T result = parser.read(line);
             if (json.nextToken() != null) {
@@ -387,14 +388,14 @@ public final class TraceReader implements TraceSource {
                         "Write one JSON object per line");
             }
             return result;
-        } catch (JsonProcessingException e) {
-            if (LimitedJson.isExceeded(e)) {
+        } catch (JacksonException e) {
+            if (e instanceof StreamConstraintsException) {
                 throw error(column(e), InputLimits.problem(e), "no more than that", "Check the line, or record less in it");
             }
             if (isTruncated(text)) {
                 throw new CutShort();
             }
-            if (!text.ended && e instanceof JsonEOFException) {
+            if (!text.ended && e instanceof UnexpectedEndOfInputException) {
                 throw error(column(e), "the end of the text before that of the header or the value", "the rest of it",
                         "The file is cut short; record the trace again");
             }
@@ -409,7 +410,7 @@ public final class TraceReader implements TraceSource {
         return new TraceFormatException(name, Math.max(1, lines.number), column, found, expected, remedy);
     }
 
-    private static int column(JsonProcessingException e) {
+    private static int column(JacksonException e) {
         return e.getLocation() == null ? 0 : Math.max(0, e.getLocation().getColumnNr());
     }
 }

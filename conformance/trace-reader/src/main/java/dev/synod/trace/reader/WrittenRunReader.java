@@ -1,13 +1,11 @@
 package dev.synod.trace.reader;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.syntax.Mismatch;
-import dev.synod.trace.reader.syntax.Nodes;
 import dev.synod.trace.reader.syntax.TlaLiterals;
 import dev.synod.trace.reader.syntax.ValueType;
 import java.util.ArrayList;
@@ -18,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * Reads a run that a person has written, one step a line: {@code Receive(p = "p2", q = "p1")}. An argument that is left out may have any
@@ -92,7 +91,7 @@ public final class WrittenRunReader implements TraceSource {
 
     private static Map<String, Value> equations(String text) throws Mismatch {
         Map<String, Value> values = new LinkedHashMap<>();
-        for (Map.Entry<String, JsonNode> equation : Nodes.properties(TlaLiterals.equations(text))) {
+        for (Map.Entry<String, JsonNode> equation : TlaLiterals.equations(text).properties()) {
             values.put(equation.getKey(), ValueType.Any.ANY.read(equation.getValue()));
         }
         return values;

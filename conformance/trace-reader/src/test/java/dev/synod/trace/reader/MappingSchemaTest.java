@@ -2,17 +2,13 @@ package dev.synod.trace.reader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.synod.files.Json;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.syntax.LogSyntax;
-import dev.synod.trace.reader.syntax.Nodes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -26,11 +22,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** The published schema and the reader agree on mappings that use every key, and on all small changes to these. */
 @Tag("sweep")
 class MappingSchemaTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     private static final Path FILE = Path.of("../docs/mapping.schema.json");
     private static final List<String> SAMPLES = List.of("""
             {"$schema":"s","format":"synod-mapping/1","log":"ndjson","prefix":true,"text":"skip","multiline":"^a","encoding":"UTF-8",
@@ -74,7 +74,7 @@ class MappingSchemaTest {
     }
 
     private void collect(JsonNode part) {
-        keySets.add(Nodes.properties(part.path("properties")).stream().map(Map.Entry::getKey).collect(Collectors.toSet()));
+        keySets.add(part.path("properties").properties().stream().map(Map.Entry::getKey).collect(Collectors.toSet()));
         part.forEach(this::collect);
     }
 
@@ -94,11 +94,11 @@ class MappingSchemaTest {
             refusal(extended).filter(expected -> expected.startsWith("one of "))
                     .ifPresent(keys -> met.add(Set.of(keys.substring("one of ".length()).split(", "))));
         }
-        for (Map.Entry<String, JsonNode> field : Nodes.properties(sample.at(at))) {
-            change(sample, Nodes.below(at, field.getKey()));
+        for (Map.Entry<String, JsonNode> field : sample.at(at).properties()) {
+            change(sample, at.appendProperty(field.getKey()));
         }
         for (int i = 0; sample.at(at).has(i); i++) {
-            change(sample, Nodes.below(at, Integer.toString(i)));
+            change(sample, at.appendProperty(Integer.toString(i)));
         }
     }
 

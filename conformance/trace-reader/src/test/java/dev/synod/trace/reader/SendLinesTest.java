@@ -3,7 +3,6 @@ package dev.synod.trace.reader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Tracer;
@@ -31,6 +30,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Readers see each event with all its messages, wherever these were written. {@code synod.seed} selects the interleavings. */
 @NullMarked
@@ -68,7 +68,7 @@ class SendLinesTest {
 
                 JsonNode record = records.next();
                 List<Long> recorded = record.path("sent").findValues("m").stream().map(JsonNode::asLong).toList();
-                assertThat(new Step(record.get("node").asText(), recorded, record instanceof WholeRecords.Unfinished)).isEqualTo(step);
+                assertThat(new Step(record.get("node").asString(), recorded, record instanceof WholeRecords.Unfinished)).isEqualTo(step);
                 assertThat(records.line()).isEqualTo(reader.line());
             }
             assertThat(reader.complete()).isEqualTo(lines.get(lines.size() - 1).endsWith("\"events\":" + steps.size() + "}"));

@@ -3,7 +3,7 @@ package dev.synod.trace.reader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import dev.synod.trace.ValueJson;
@@ -19,10 +19,11 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /** What is written is JSON as a well-kept library reads it, and comes back. */
 class ValueJsonTest {
-    private static final ObjectMapper JACKSON = new ObjectMapper();
+    private static final ObjectMapper JACKSON = Json.MAPPER;
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
@@ -62,7 +63,7 @@ class ValueJsonTest {
             if (c < Character.MIN_SURROGATE || c > Character.MAX_SURROGATE) {
                 String text = "a" + Character.toString(c) + "b";
                 String json = ValueJson.text(Value.of(text));
-                assertThat(JACKSON.readTree(json).textValue()).isEqualTo(text);
+                assertThat(JACKSON.readTree(json).stringValue()).isEqualTo(text);
                 assertThat(json).isEqualTo(JACKSON.writeValueAsString(text));
             }
         }

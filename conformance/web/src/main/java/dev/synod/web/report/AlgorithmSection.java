@@ -1,9 +1,5 @@
 package dev.synod.web.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.audit.LastResults;
 import dev.synod.audit.measure.MessageBench;
 import dev.synod.check.CheckListener;
@@ -42,6 +38,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Shows an algorithm: its proofs, models and recorded traces, and the last results of audits, mutations and explorations. */
 @NullMarked
@@ -128,7 +128,7 @@ final class AlgorithmSection {
         if (!node.has("module")) {
             // The machine is not at hand; its traces say what they are held to.
             for (JsonNode trace : page.data().withArray("traces")) {
-                if (trace.path("algorithm").asText().equals(algorithm.name()) && trace.hasNonNull("module")) {
+                if (trace.path("algorithm").asString("").equals(algorithm.name()) && trace.hasNonNull("module")) {
                     node.set("module", trace.get("module"));
                     break;
                 }
@@ -208,8 +208,8 @@ final class AlgorithmSection {
         results.mutation(algorithm.name()).ifPresent(mutation -> {
             kept(node.putObject("mutation"), mutation);
             if (mutation.current()) {
-                page.status(mutation.facts().path("good").asBoolean() ? 0 : 1);
-                page.status(mutation.facts().path("undecided").asBoolean() ? 3 : 0);
+                page.status(mutation.facts().path("good").asBoolean(false) ? 0 : 1);
+                page.status(mutation.facts().path("undecided").asBoolean(false) ? 3 : 0);
             }
         });
         results.messages(algorithm.name()).or(() -> measured(provider, algorithm.family())).ifPresent(messages -> {
@@ -227,7 +227,7 @@ final class AlgorithmSection {
                 exploration.put("trace", traceSection.trace(kept.trace(), TraceFormats.OWN, algorithm.name(), null, true));
             }
             if (kept.current() && !kept.facts().hasNonNull("mutant")) {
-                page.status(Outcome.valueOf(kept.facts().path("outcome").asText().toUpperCase(Locale.ROOT)).exitCode());
+                page.status(Outcome.valueOf(kept.facts().path("outcome").asString("").toUpperCase(Locale.ROOT)).exitCode());
             }
         }
     }

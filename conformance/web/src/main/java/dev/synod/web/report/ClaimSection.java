@@ -1,8 +1,5 @@
 package dev.synod.web.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.audit.claims.Claims;
 import dev.synod.audit.claims.Claims.Claim;
 import dev.synod.audit.claims.ProvedTheorem;
@@ -19,6 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Shows the claims of an algorithm with their evidence. */
 @NullMarked
@@ -81,7 +81,7 @@ final class ClaimSection {
     /** Only a model with a current result is searched, so that a report costs less than the checks that it shows. */
     private Optional<ModelScope> scope(ObjectNode algorithm, Model model) {
         for (JsonNode shown : algorithm.path("models")) {
-            if (shown.path("name").asText().equals(model.shortName()) && shown.at("/run/current").asBoolean()) {
+            if (shown.path("name").asString("").equals(model.shortName()) && shown.at("/run/current").asBoolean(false)) {
                 return ModelScope.of(model, library);
             }
         }

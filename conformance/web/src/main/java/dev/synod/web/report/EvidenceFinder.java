@@ -1,10 +1,9 @@
 package dev.synod.web.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.audit.claims.Claims;
 import dev.synod.audit.claims.Claims.Claim;
 import dev.synod.check.engine.ModelScope;
+import dev.synod.files.Json;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.system.Bound;
 import dev.synod.spec.config.ConfigFile;
@@ -34,11 +33,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /** Derives the status of claims from an algorithm's theorems, expected results of models, bounds and recorded runs. */
 @NullMarked
 public final class EvidenceFinder {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     private static final Pattern REFERENCE = Pattern.compile("([\\w./-]*?(\\w+)_proof): (.+)");
 
     private final Path folder;
@@ -63,7 +65,7 @@ public final class EvidenceFinder {
         models = ModelFinder.manifests(folder).isEmpty() ? List.of() : ModelFinder.models(folder);
         instances = new HashMap<>(claims.instances());
         JsonNode main = optionalJson(folder.resolve("siblings.json")).path("main");
-        instances.putIfAbsent(main.path("model").asText(), main.path("instance").asText());
+        instances.putIfAbsent(main.path("model").asString(""), main.path("instance").asString(""));
     }
 
     /** Returns the evidence for a claim, or the reason why the claim is unsupported. */
@@ -168,7 +170,7 @@ public final class EvidenceFinder {
     private Evidence recorded(String run) throws IOException {
         String file = run + ".ndjson";
         if (traces != null) {
-            String verdict = optionalJson(traces.resolve("verdicts.json")).path(file).path("verdict").asText();
+            String verdict = optionalJson(traces.resolve("verdicts.json")).path(file).path("verdict").asString("");
             if (verdict.equals("ok") && Files.isRegularFile(traces.resolve(file))) {
                 return new Evidence(Status.SHOWN, "in one run", List.of(new Source(run, traces.resolve(file), "")),
                         "synod step " + algorithm + "/" + run + " --lecture");
@@ -178,6 +180,10 @@ public final class EvidenceFinder {
     }
 
     private static JsonNode optionalJson(Path file) throws IOException {
-        return Files.isRegularFile(file) ? JSON.readTree(file.toFile()) : JSON.missingNode();
+        try {
+            return Files.isRegularFile(file) ? JSON.readTree(Files.readAllBytes(file)) : JSON.missingNode();
+        } catch (JacksonException e) {
+            throw new IOException(file + " is not JSON: " + e.getOriginalMessage(), e);
+        }
     }
 }

@@ -3,7 +3,6 @@ package dev.synod.web.report;
 import static dev.synod.web.report.Html.element;
 import static dev.synod.web.report.Html.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -11,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Writes the conjuncts of an invariant, and the grid that says what each case of its induction needs. */
 @NullMarked
@@ -33,10 +33,10 @@ final class GridHtml {
         this.grid = grid;
         this.prefix = prefix;
         for (int i = 0; i < grid.path("conjuncts").size(); i++) {
-            labels.put(grid.path("conjuncts").get(i).path("name").asText(), String.valueOf(i + 1));
+            labels.put(grid.path("conjuncts").get(i).path("name").asString(""), String.valueOf(i + 1));
         }
         for (int i = 0; i < grid.path("properties").size(); i++) {
-            labels.put(grid.path("properties").get(i).path("name").asText(), "P" + (i + 1));
+            labels.put(grid.path("properties").get(i).path("name").asString(""), "P" + (i + 1));
         }
     }
 
@@ -55,8 +55,8 @@ final class GridHtml {
         for (JsonNode row : grid.path("properties")) {
             JsonNode cell = row.path("cells").path(0);
             List<String> needs = new ArrayList<>();
-            cell.path("needs").forEach(name -> needs.add(labels.containsKey(name.asText())
-                    ? name.asText() + " (" + labels.get(name.asText()) + ")" : "the " + name.asText()));
+            cell.path("needs").forEach(name -> needs.add(labels.containsKey(name.asString(""))
+                    ? name.asString("") + " (" + labels.get(name.asString("")) + ")" : "the " + name.asString("")));
             String premises = needs.isEmpty() ? "It needs no conjunct" : "It follows from " + String.join(", ", needs);
             Html reason = isDerived(cell) ? text(premises + (isConditional(cell) ? ", but may rest on " + unproved() : "") + ".")
                     : Html.all(text("It is not proved from the invariant: "), failure(cell));
@@ -66,14 +66,14 @@ final class GridHtml {
     }
 
     private Html item(JsonNode row, Html after) {
-        String comment = row.path("comment").asText();
-        String definition = row.path("definition").asText();
+        String comment = row.path("comment").asString("");
+        String definition = row.path("definition").asString("");
         return element("div.item", element("h3", name(row)), comment.isEmpty() ? Html.NOTHING : element("p.comment", comment),
                 definition.isEmpty() ? Html.NOTHING : element("pre", definition), after);
     }
 
     private Html name(JsonNode row) {
-        String name = row.path("name").asText();
+        String name = row.path("name").asString("");
         return Html.all(element("span.number", labels.getOrDefault(name, "")), text(" "), element("code", name));
     }
 
@@ -96,8 +96,8 @@ final class GridHtml {
         List<String> statuses = new ArrayList<>();
         for (JsonNode row : grid.path("conjuncts")) {
             for (JsonNode cell : row.path("cells")) {
-                cell.path("needs").forEach(name -> shown.add(label(name.asText())));
-                statuses.add(cell.path("status").asText());
+                cell.path("needs").forEach(name -> shown.add(label(name.asString(""))));
+                statuses.add(cell.path("status").asString(""));
             }
         }
         return (shown.stream().anyMatch(label -> label.endsWith("'")) ? " A number with a prime is that conjunct after the step." : "")
@@ -110,14 +110,14 @@ final class GridHtml {
 
     private String unproved() {
         List<String> names = new ArrayList<>();
-        grid.path("unproved").forEach(name -> names.add(name.asText()));
+        grid.path("unproved").forEach(name -> names.add(name.asString("")));
         return String.join(", ", names) + (names.size() == 1 ? ", which is" : ", which are") + " not proved";
     }
 
     private Html table(int from, int to) {
         List<Html> head = new ArrayList<>(List.of(element("td")));
         for (int column = from; column < to; column++) {
-            head.add(element("th", "scope", "col", element("span", grid.path("columns").get(column).asText())));
+            head.add(element("th", "scope", "col", element("span", grid.path("columns").get(column).asString(""))));
         }
         List<Html> rows = new ArrayList<>();
         for (JsonNode row : grid.path("conjuncts")) {
@@ -133,10 +133,10 @@ final class GridHtml {
 
     private Html cell(JsonNode cell) {
         if (!isDerived(cell)) {
-            return element(cell.path("status").asText().equals("WRONG") ? "td.bad" : "td.open", failure(cell));
+            return element(cell.path("status").asString("").equals("WRONG") ? "td.bad" : "td.open", failure(cell));
         }
         List<String> names = new ArrayList<>();
-        cell.path("needs").forEach(name -> names.add(name.asText()));
+        cell.path("needs").forEach(name -> names.add(name.asString("")));
         List<String> shown = names.stream().map(this::label).sorted(Comparator.comparingInt(String::length).thenComparing(label -> label))
                 .toList();
         if (isConditional(cell)) {
@@ -155,16 +155,16 @@ final class GridHtml {
     }
 
     private static boolean isDerived(JsonNode cell) {
-        return cell.path("status").asText().equals("PROVED") || isConditional(cell);
+        return cell.path("status").asString("").equals("PROVED") || isConditional(cell);
     }
 
     private static boolean isConditional(JsonNode cell) {
-        return cell.path("status").asText().equals("CONDITIONAL");
+        return cell.path("status").asString("").equals("CONDITIONAL");
     }
 
     private Html failure(JsonNode cell) {
-        String sign = cell.path("status").asText().equals("WRONG") ? "\u2717" : "?";
-        int problem = cell.path("problem").asInt();
+        String sign = cell.path("status").asString("").equals("WRONG") ? "\u2717" : "?";
+        int problem = cell.path("problem").asInt(0);
         return problem == 0 ? text(sign) : element("a", "href", "#" + anchor(prefix, problem), text(sign + " #" + problem));
     }
 }

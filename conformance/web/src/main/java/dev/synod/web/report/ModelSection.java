@@ -1,8 +1,5 @@
 package dev.synod.web.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.check.Checker;
 import dev.synod.check.JsonReport;
 import dev.synod.check.LastRun;
@@ -25,6 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Shows models with their last results and counterexamples. */
 @NullMarked
@@ -66,8 +66,8 @@ final class ModelSection {
             ObjectNode report = withoutPaths(run.report());
             last.set("report", report);
             counterexample(model, report);
-            if (run.current() && !run.report().path("verdict").asText().equals("AS_EXPECTED")) {
-                page.status(run.report().path("verdict").asText().equals("UNDECIDED") ? 3 : 1);
+            if (run.current() && !run.report().path("verdict").asString("").equals("AS_EXPECTED")) {
+                page.status(run.report().path("verdict").asString("").equals("UNDECIDED") ? 3 : 1);
             }
         }
         return node;
@@ -86,7 +86,7 @@ final class ModelSection {
         List<Map<String, TlaValue>> states = new ArrayList<>();
         for (JsonNode state : report.path("behaviour")) {
             Map<String, TlaValue> variables = new LinkedHashMap<>();
-            state.path("variables").properties().forEach(v -> variables.put(v.getKey(), TlaValue.parse(v.getValue().asText())));
+            state.path("variables").properties().forEach(v -> variables.put(v.getKey(), TlaValue.parse(v.getValue().asString(""))));
             states.add(variables);
         }
         if (states.size() < 2) {
@@ -110,16 +110,16 @@ final class ModelSection {
                 trace.setAll(recorded.summary());
                 trace.put("id", page.unique("model." + model.name().replaceAll("[^A-Za-z0-9._-]", "-")));
                 trace.putObject("result");
-                page.keep(trace.get("id").asText(), recorded);
+                page.keep(trace.get("id").asString(""), recorded);
             }
         });
     }
 
     private static ObjectNode withoutPaths(JsonNode report) {
-        ObjectNode copy = report.deepCopy();
+        ObjectNode copy = (ObjectNode) report.deepCopy();
         copy.remove(List.of("module", "config"));
         if (copy.hasNonNull("log")) {
-            copy.put("log", Words.path(Path.of(copy.get("log").asText())));
+            copy.put("log", Words.path(Path.of(copy.get("log").asString(""))));
         }
         return copy;
     }

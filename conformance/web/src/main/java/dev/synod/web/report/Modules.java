@@ -1,8 +1,5 @@
 package dev.synod.web.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.check.WorkFiles;
 import dev.synod.spec.config.SourceText;
 import dev.synod.spec.manifest.ModuleScan;
@@ -14,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** The texts of the modules that the page speaks of, each once, by a short name: the file's path below the specifications. */
 final class Modules {
@@ -71,7 +71,7 @@ final class Modules {
     /** Replaces the files of modules in a JSON value by their keys on the page. */
     <T extends JsonNode> T relative(T facts) {
         if (facts instanceof ObjectNode object && object.hasNonNull("file") && object.has("line")) {
-            object.put("file", key(Path.of(object.get("file").asText())));
+            object.put("file", key(Path.of(object.get("file").asString(""))));
         }
         facts.forEach(this::relative);
         return facts;

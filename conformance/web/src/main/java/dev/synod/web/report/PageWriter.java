@@ -1,7 +1,6 @@
 package dev.synod.web.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,13 +13,15 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.stream.Stream;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /**
  * Puts the page together: the style sheet, the libraries with their licences, the scripts in their order, and the data.
  * The scripts share one function's scope, so that the page leaves no names behind.
  */
 final class PageWriter {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     /** In this order: each uses only what stands before it, until the last one starts. */
     private static final List<String> SCRIPTS = List.of("base.js", "data.js", "tla.js", "state.js", "graph.js", "topology.js",
             "ledger.js", "story.js", "labels.js", "routes.js", "diagram.js", "simulation-lines.js", "simulation-view.js",

@@ -3,7 +3,6 @@ package dev.synod.web.report;
 import static dev.synod.web.report.Html.element;
 import static dev.synod.web.report.Html.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Writes one module of a {@link ProofPage}, from the JSON of its {@code ProofSheet}. */
 @NullMarked
@@ -55,10 +55,10 @@ final class ProofHtml {
     }
 
     Html article() {
-        String verdict = sheet.path("verdict").asText();
+        String verdict = sheet.path("verdict").asString("");
         Html badge = ProofStatus.ofTheorem(verdict.equals("REFUTED") ? "WRONG" : verdict);
         GridHtml grid = new GridHtml(sheet.path("grid"), prefix);
-        return element("article", element("h1", text(sheet.path("module").asText() + " "), badge),
+        return element("article", element("h1", text(sheet.path("module").asString("") + " "), badge),
                 section("Theorems", each(sheet.path("theorems"), ProofHtml::theorem)),
                 section("Assumptions", List.of(assumptions())),
                 section("The invariant", grid.conjuncts()),
@@ -68,7 +68,7 @@ final class ProofHtml {
                 section("The structured proofs", sheet.path("steps").isEmpty() ? List.of() : List.of(steps(sheet.path("steps")))),
                 section("Notes", sheet.path("notes").isEmpty() ? List.of() : List.of(lines("pre.plain", sheet.path("notes")))),
                 section("What is trusted", List.of(element("p", TRUSTED), trusted())),
-                section("The module", List.of(element("pre.source", sheet.path("text").asText()))));
+                section("The module", List.of(element("pre.source", sheet.path("text").asString("")))));
     }
 
     private static Html section(String heading, List<Html> content) {
@@ -83,7 +83,7 @@ final class ProofHtml {
 
     private static String joined(JsonNode list, String separator) {
         List<String> texts = new ArrayList<>();
-        list.forEach(item -> texts.add(item.asText()));
+        list.forEach(item -> texts.add(item.asString("")));
         return String.join(separator, texts);
     }
 
@@ -92,15 +92,15 @@ final class ProofHtml {
     }
 
     private static Html comment(JsonNode node) {
-        String comment = node.path("comment").asText();
+        String comment = node.path("comment").asString("");
         return comment.isEmpty() ? Html.NOTHING : element("p.comment", comment);
     }
 
     private static Html theorem(JsonNode theorem) {
-        String name = theorem.path("name").asText();
+        String name = theorem.path("name").asString("");
         return element("div.item", element("h3", text((name.isEmpty() ? "Theorem" : name) + " "),
-                ProofStatus.ofTheorem(theorem.path("status").asText()), element("small", theorem.path("place").asText())),
-                comment(theorem), element("pre", theorem.path("statement").asText()));
+                ProofStatus.ofTheorem(theorem.path("status").asString("")), element("small", theorem.path("place").asString(""))),
+                comment(theorem), element("pre", theorem.path("statement").asString("")));
     }
 
     private Html assumptions() {
@@ -113,9 +113,9 @@ final class ProofHtml {
         if (stated.isEmpty()) {
             parts.add(element("p", "The modules have no ASSUME."));
         }
-        parts.addAll(each(stated, assumption -> element("div.item", element("p.place", text(assumption.path("place").asText() + " "),
-                assumption.path("added").asBoolean() ? element("span.badge.open", "added by the proof") : Html.NOTHING),
-                element("pre", assumption.path("text").asText()))));
+        parts.addAll(each(stated, assumption -> element("div.item", element("p.place", text(assumption.path("place").asString("") + " "),
+                assumption.path("added").asBoolean(false) ? element("span.badge.open", "added by the proof") : Html.NOTHING),
+                element("pre", assumption.path("text").asString("")))));
         if (!sheet.path("provisos").isEmpty()) {
             parts.add(element("p.proviso", "The proofs hold only provided that " + joined(sheet.path("provisos"), " and ")
                     + ". No assumption states that."));
@@ -133,18 +133,19 @@ final class ProofHtml {
         for (JsonNode problem : sheet.path("problems")) {
             int number = parts.size() + 1;
             parts.add(element("div.item", "id", GridHtml.anchor(prefix, number),
-                    element("h3", text("#" + number + " " + problem.path("title").asText() + " "),
-                            ProofStatus.badge(problem.path("status").asText())), lines("pre", problem.path("details"))));
+                    element("h3", text("#" + number + " " + problem.path("title").asString("") + " "),
+                            ProofStatus.badge(problem.path("status").asString(""))), lines("pre", problem.path("details"))));
         }
         return parts;
     }
 
     private static Html steps(JsonNode steps) {
         return element("ol.steps", each(steps, step -> {
-            String status = step.path("status").asText();
+            String status = step.path("status").asString("");
             // A proved step's obligation only repeats what it cites.
             boolean explains = !status.equals("PROVED") && !step.path("details").isEmpty();
-            return element("li", comment(step), element("div.step", element("pre", step.path("text").asText()), ProofStatus.badge(status)),
+            return element("li", comment(step), element("div.step", element("pre", step.path("text").asString("")),
+                    ProofStatus.badge(status)),
                     explains ? lines("pre.failure", step.path("details")) : Html.NOTHING,
                     step.path("steps").isEmpty() ? Html.NOTHING : steps(step.path("steps")));
         }));

@@ -1,6 +1,5 @@
 package dev.synod.web.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.index.ModuleIndex;
 import dev.synod.spec.manifest.ModelFinder;
@@ -18,6 +17,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * A page to hand in, with the theorems and proofs of some modules. It has no script, and loads nothing. The front end
@@ -128,8 +128,8 @@ public final class ProofPage {
 
     private void add(JsonNode sheet) {
         articles.add(new ProofHtml(sheet, "m" + articles.size()).article());
-        names.add(sheet.path("module").asText());
-        statuses.add(switch (sheet.path("verdict").asText()) {
+        names.add(sheet.path("module").asString(""));
+        statuses.add(switch (sheet.path("verdict").asString("")) {
             case "PROVED" -> 0;
             case "REFUTED" -> 1;
             default -> 3;

@@ -1,8 +1,5 @@
 package dev.synod.web.report;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.explore.Mutants;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
@@ -21,6 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Finds the machines that a trace's header says it was recorded from. */
 @NullMarked

@@ -1,12 +1,12 @@
 package dev.synod.web.report;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.spec.config.Configuration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Lists what a configuration replaces, so that a page can show the definitions that are in force. Each entry has a

@@ -1,9 +1,5 @@
 package dev.synod.web.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.Printable;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
@@ -12,6 +8,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Reads the times, messages and faults of a simulated run from a header, and checks what the page relies on. */
 @NullMarked
@@ -69,11 +69,11 @@ final class SimulationRecord {
 
     private static void checkMessage(JsonNode message, String place, Set<String> nodes) throws MalformedException {
         for (String key : List.of("from", "to")) {
-            require(nodes.contains(message.path(key).textValue()), place + "." + key, message.path(key),
+            require(nodes.contains(message.path(key).stringValue(null)), place + "." + key, message.path(key),
                     "one of the record's nodes");
         }
-        require(message.path("text").isTextual(), place + ".text", message.path("text"), "a string");
-        String fate = message.path("fate").asText();
+        require(message.path("text").isString(), place + ".text", message.path("text"), "a string");
+        String fate = message.path("fate").asString("");
         require(FATES.contains(fate), place + ".fate", message.path("fate"), "one of " + String.join(", ", FATES));
         long sent = atLeast(0, message.path("sent"), place + ".sent");
         long sentAfter = atLeast(0, message.path("sentAfter"), place + ".sentAfter");
@@ -92,7 +92,7 @@ final class SimulationRecord {
                 arrivals.add(i);
             }
         }
-        arrivals.sort(Comparator.comparingLong(i -> messages.get(i).path("arrival").asLong()));
+        arrivals.sort(Comparator.comparingLong(i -> messages.get(i).path("arrival").asLong(0)));
         long after = 0;
         for (int i : arrivals) {
             after = atLeast(after, messages.get(i).path("arrivedAfter"), ".messages[" + i + "].arrivedAfter");
@@ -100,7 +100,7 @@ final class SimulationRecord {
     }
 
     private static void checkFault(JsonNode fault, String place, long end) throws MalformedException {
-        require(fault.path("kind").isTextual(), place + ".kind", fault.path("kind"), "a string");
+        require(fault.path("kind").isString(), place + ".kind", fault.path("kind"), "a string");
         names(fault.path("nodes"), place + ".nodes");
         long from = atLeast(0, fault.path("from"), place + ".from");
         if (fault.has("until")) {
@@ -112,8 +112,8 @@ final class SimulationRecord {
     private static Set<String> names(JsonNode found, String place) throws MalformedException {
         Set<String> names = new HashSet<>();
         for (JsonNode name : array(found, place)) {
-            require(name.isTextual(), place, found, "an array of names");
-            names.add(name.textValue());
+            require(name.isString(), place, found, "an array of names");
+            names.add(name.stringValue());
         }
         return names;
     }
@@ -149,6 +149,6 @@ final class SimulationRecord {
         } else if (value instanceof Value.Bool flag) {
             return NODES.booleanNode(flag.value());
         }
-        return value instanceof Value.Str text ? NODES.textNode(text.value()) : NODES.nullNode();
+        return value instanceof Value.Str text ? NODES.stringNode(text.value()) : NODES.nullNode();
     }
 }

@@ -1,9 +1,5 @@
 package dev.synod.web.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.runtime.Ensemble;
 import dev.synod.spec.manifest.ModuleScan;
@@ -18,6 +14,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** What the report's views need in order to show a specification and its code on the stepping page. */
 @NullMarked
@@ -39,7 +39,7 @@ public final class SourceViews {
         try {
             files = ModuleScan.files(module, library);
             json.put("module", modules.add(module, library)).set("modules", modules.json());
-            json.get("modules").forEach(each -> PlusCalModule.of(each.get("text").asText())
+            json.get("modules").forEach(each -> PlusCalModule.of(each.get("text").asString(""))
                     .ifPresent(algorithm -> addLabels((ObjectNode) each, algorithm)));
             if (ensemble != null) {
                 json.set("methods", new MachineSources(folder).of(ensemble));

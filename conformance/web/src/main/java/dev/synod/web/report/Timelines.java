@@ -1,9 +1,6 @@
 package dev.synod.web.report;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.Json;
 import dev.synod.replay.result.Timeline;
 import dev.synod.spec.text.UnusableInputException;
 import dev.synod.spec.text.Words;
@@ -12,6 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Adds the timelines of failed histories to the page. */
 @NullMarked
@@ -25,11 +25,11 @@ final class Timelines {
         }
         JsonNode timeline;
         try {
-            timeline = new ObjectMapper().readTree(Files.readAllBytes(file));
-        } catch (JsonProcessingException e) {
+            timeline = Json.MAPPER.readTree(Files.readAllBytes(file));
+        } catch (JacksonException e) {
             throw unusable(file);
         }
-        if (!timeline.path("format").asText().equals(Timeline.FORMAT)
+        if (!timeline.path("format").asString("").equals(Timeline.FORMAT)
                 || !Stream.of("calls", "explanation", "interleaving").allMatch(key -> timeline.path(key).isArray())) {
             throw unusable(file);
         }

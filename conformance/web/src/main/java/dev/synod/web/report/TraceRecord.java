@@ -1,8 +1,5 @@
 package dev.synod.web.report;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.replay.ReplayListener;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.StateChanges;
@@ -23,6 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * Replays a trace and notes what the page shows of each event: what was logged, which event sent what it received, and

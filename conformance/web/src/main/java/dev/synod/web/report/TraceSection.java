@@ -1,11 +1,8 @@
 package dev.synod.web.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.explore.RecordedTraces;
 import dev.synod.explore.explorer.Explorer;
+import dev.synod.files.Json;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
 import dev.synod.replay.report.TraceJson;
@@ -41,6 +38,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Replays traces and shows them, with what they cover of their specifications. */
 @NullMarked
@@ -219,7 +220,7 @@ final class TraceSection implements AutoCloseable {
             return;
         }
         try {
-            long rows = trace.path("rows").asLong();
+            long rows = trace.path("rows").asLong(0);
             JsonNode checked = SimulationRecord.read(record, rows == 0 ? 0 : options.first() - 1 + rows);
             page.parts().put("trace." + id + ".simulation", Compressed.of(checked));
             trace.put("simulated", true);
@@ -244,8 +245,8 @@ final class TraceSection implements AutoCloseable {
             return null;
         }
         try {
-            return new ObjectMapper().readTree(file.toFile());
-        } catch (IOException e) {
+            return Json.MAPPER.readTree(Files.readAllBytes(file));
+        } catch (JacksonException | IOException e) {
             // The page does without.
             return null;
         }

@@ -1,7 +1,5 @@
 package dev.synod.web.step;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import java.util.ArrayList;
@@ -16,6 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Chooses and evaluates the part of the state that the lecture view shows. */
 @NullMarked

@@ -1,7 +1,5 @@
 package dev.synod.web.step;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
@@ -20,6 +18,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Asks {@link GuardCauses} about a run of the stepper, whose steps need not be the events of a trace. */
 @NullMarked
@@ -68,7 +68,7 @@ final class RunCause {
         ObjectNode json = TraceJson.of(found, "");
         for (JsonNode fact : json.get("causes")) {
             if (fact.get("since") instanceof ObjectNode event) {
-                event.put("n", trace.run().after(event.get("n").asLong()).depth);
+                event.put("n", trace.run().after(event.get("n").asLong(0)).depth);
             }
         }
         return json;

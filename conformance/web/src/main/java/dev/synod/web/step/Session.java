@@ -1,9 +1,5 @@
 package dev.synod.web.step;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.engine.State;
 import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.value.Value;
@@ -17,7 +13,6 @@ import dev.synod.runtime.simulation.ManualRun;
 import dev.synod.spec.text.UnusableInputException;
 import dev.synod.spec.text.Words;
 import dev.synod.trace.TraceFormatException;
-import dev.synod.trace.reader.syntax.Nodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,6 +27,10 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Executes the commands of the page. Each is a JSON object with a {@code command}; the answer has the new view, or an {@code error}. */
 @NullMarked
@@ -90,7 +89,7 @@ public final class Session {
     /** Executes a command. Any command but {@code poll} first ends a running search. */
     public synchronized ObjectNode execute(JsonNode request) {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
-        String command = request.path("command").asText();
+        String command = request.path("command").asString("");
         try {
             long before = cursor.list;
             if (search != null && (search.isDone() || !command.equals("poll"))) {
@@ -100,7 +99,7 @@ public final class Session {
                 reloadIfChanged(answer);
             }
             execute(command, request, answer);
-            if (!command.equals("poll") || cursor.list != before || request.path("list").asLong() != before) {
+            if (!command.equals("poll") || cursor.list != before || request.path("list").asLong(0) != before) {
                 answer.set("view", Limits.call(Limits.REQUEST, () -> view(request, answer)));
             }
             if (command.equals("find")) {
@@ -113,15 +112,15 @@ public final class Session {
         if (search != null) {
             answer.putObject("search").put("states", search.states()).put("limit", search.most());
         }
-        if (request.path("loads").asInt() != loads) {
+        if (request.path("loads").asInt(0) != loads) {
             answer.set("sources", cursor.subject.sources().json());
         }
         return answer.put("loads", loads).put("broken", broken);
     }
 
     private PathSearch find(JsonNode request) {
-        Expressions.Parsed goal = watches.parse(request.path("text").asText());
-        String bounds = request.path("bounds").asText(form.bounds());
+        Expressions.Parsed goal = watches.parse(request.path("text").asString(""));
+        String bounds = request.path("bounds").asString(form.bounds());
         BoundedQuestion question;
         try {
             question = Limits.call(Limits.REQUEST, () -> new BoundedQuestion(cursor.subject, goal, bounds));
@@ -130,16 +129,16 @@ public final class Session {
         }
         Duration time = Duration.ofSeconds(Math.max(1, request.path("seconds").asInt(Integer.MAX_VALUE)));
         return new PathSearch(cursor.subject, cursor.node, goal, question,
-                new PathSearch.Effort(Math.max(1, request.path("limit").asInt()), time));
+                new PathSearch.Effort(Math.max(1, request.path("limit").asInt(0)), time));
     }
 
     private ObjectNode view(JsonNode request, ObjectNode answer) {
-        ObjectNode view = new SessionView(cursor, watches).json(request.path("filter").asText(), request.path("offset").asInt())
+        ObjectNode view = new SessionView(cursor, watches).json(request.path("filter").asString(""), request.path("offset").asInt(0))
                 .put("hasEarlier", !earlier.isEmpty()).put("bounds", form.bounds());
         ArrayNode invalid = view.putArray("invalid");
         taken.invalid().forEach(step -> invalid.addObject().put("id", step.from().id).put("text", step.text()));
         form.goals().forEach(view.putArray("goals")::add);
-        if (!request.path("lecture").asBoolean() || cursor.node.isRoot()) {
+        if (!request.path("lecture").asBoolean(false) || cursor.node.isRoot()) {
             return view.set("picture", slides.picture(cursor.node));
         }
         try {
@@ -151,16 +150,16 @@ public final class Session {
     }
 
     private void execute(String command, JsonNode request, ObjectNode answer) {
-        String text = request.path("text").asText();
+        String text = request.path("text").asString("");
         RunTree.Node node = cursor.node;
         switch (command) {
             case "view", "poll", "cancel", "find" -> { }
-            case "go" -> go(request.has("step") ? atStep(request.get("step").asInt()) : tree().node(request.path("id").asInt(-1)));
-            case "back" -> move(request, () -> back(request.path("lecture").asBoolean()));
+            case "go" -> go(request.has("step") ? atStep(request.get("step").asInt(0)) : tree().node(request.path("id").asInt(-1)));
+            case "back" -> move(request, () -> back(request.path("lecture").asBoolean(false)));
             case "forward" -> move(request, this::forward);
             case "take" -> take(item(cursor.listed.moves(), request));
             case "all" -> cursor = cursor.restricted(cursor.all, "");
-            case "try" -> attempt(request.path("action").asText(), request.path("values"), answer);
+            case "try" -> attempt(request.path("action").asString(""), request.path("values"), answer);
             case "evaluate" -> {
                 Expressions.Parsed parsed = watches.parse(text);
                 BoundedExpression.Result result = Limits.call(Limits.EXPRESSION, () -> new BoundedExpression(parsed).at(node));
@@ -191,7 +190,7 @@ public final class Session {
     private void move(JsonNode request, Runnable oneStep) {
         do {
             oneStep.run();
-        } while (request.path("lecture").asBoolean() && slides.skips(cursor.node));
+        } while (request.path("lecture").asBoolean(false) && slides.skips(cursor.node));
     }
 
     private void forward() {
@@ -232,7 +231,7 @@ public final class Session {
 
     private <T> T item(List<T> items, JsonNode request) {
         int index = request.path("index").asInt(-1);
-        if (request.path("list").asLong() != cursor.list || index < 0 || index >= items.size()) {
+        if (request.path("list").asLong(0) != cursor.list || index < 0 || index >= items.size()) {
             throw new StepException("The run has changed since this was shown. Choose again.");
         }
         return items.get(index);
@@ -293,12 +292,12 @@ public final class Session {
         RunTree.Node node = cursor.node;
         State state = node.isRoot() ? specification.unknown() : node.position().state();
         Map<String, Value> given = new LinkedHashMap<>();
-        for (Map.Entry<String, JsonNode> value : Nodes.properties(values)) {
+        for (Map.Entry<String, JsonNode> value : values.properties()) {
             String name = value.getKey();
             if ((node.isRoot() || name.endsWith("'")) && !specification.variables().containsKey(name.replaceFirst("'$", ""))) {
                 throw new StepException("There is no variable " + name + ".");
             }
-            given.put(name, Limits.call(Limits.EXPRESSION, () -> watches.expressions().argument(value.getValue().asText(), state)));
+            given.put(name, Limits.call(Limits.EXPRESSION, () -> watches.expressions().argument(value.getValue().asString(""), state)));
         }
         Choices found = Limits.call(Limits.REQUEST, () -> node.isRoot() ? stepping.initial(given)
                 : stepping.moves(node.position(), action, given, false));
@@ -318,7 +317,7 @@ public final class Session {
 
     private void random(JsonNode request, ObjectNode answer) {
         int count = Math.max(1, Math.min(MOST_RANDOM, request.path("count").asInt(1)));
-        long seed = request.hasNonNull("seed") ? request.get("seed").asLong() : new SplittableRandom().nextInt(1_000_000);
+        long seed = request.hasNonNull("seed") ? request.get("seed").asLong(0) : new SplittableRandom().nextInt(1_000_000);
         Cursor from = cursor;
         List<Move> moves = Limits.call(Limits.REQUEST, () -> {
             SplittableRandom random = new SplittableRandom(seed);

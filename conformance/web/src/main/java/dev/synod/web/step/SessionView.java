@@ -1,8 +1,5 @@
 package dev.synod.web.step;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.engine.model.Diagnosis;
 import dev.synod.engine.model.Obstacle;
 import dev.synod.engine.value.ValueText;
@@ -28,6 +25,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Describes a cursor for the page. Lists that can be long are cut to the part that is looked at. */
 @NullMarked

@@ -1,8 +1,5 @@
 package dev.synod.web.step;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.engine.Variable;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
@@ -22,6 +19,9 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** The last steps of the code up to a slide, for its space-time diagram. */
 @NullMarked

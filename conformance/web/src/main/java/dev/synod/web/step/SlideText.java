@@ -1,7 +1,5 @@
 package dev.synod.web.step;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.Order;
@@ -23,6 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * Writes values as briefly as a slide needs them: without quotation marks, and messages with or without the names of their fields.

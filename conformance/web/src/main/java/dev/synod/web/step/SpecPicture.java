@@ -1,7 +1,5 @@
 package dev.synod.web.step;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.engine.Engine;
 import dev.synod.engine.library.Operator;
 import dev.synod.engine.value.EvalException;
@@ -23,6 +21,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** A specification's own picture of a state. It is evaluated like TLC's {@code ALIAS}: primes refer to the next state of the run. */
 @NullMarked

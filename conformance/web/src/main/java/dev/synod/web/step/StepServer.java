@@ -1,12 +1,9 @@
 package dev.synod.web.step;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.synod.files.Json;
 import dev.synod.files.OutputFile;
 import dev.synod.files.TemporaryFiles;
 import dev.synod.spec.text.UnusableInputException;
@@ -29,6 +26,10 @@ import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * Serves the page of a session on the loopback interface. Every request needs the random token of the address and a local {@code Host};
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class StepServer implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     /** The port may be another one, behind a forwarded port. */
     private static final Pattern LOCAL = Pattern.compile("(127\\.0\\.0\\.1|localhost|\\[::1])(:\\d{1,5})?");
     private static final int LONGEST_REQUEST = 1 << 20;
@@ -143,7 +144,7 @@ public final class StepServer implements AutoCloseable {
         JsonNode request;
         try {
             request = JSON.readTree(exchange.getRequestBody().readNBytes(LONGEST_REQUEST));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             send(exchange, 400, "text/plain", "The request is not JSON of at most " + LONGEST_REQUEST + " bytes.\n");
             return;
         }

@@ -1,10 +1,9 @@
 package dev.synod.web.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.audit.claims.Claims;
 import dev.synod.audit.claims.Claims.Claim;
 import dev.synod.check.engine.ModelScope;
+import dev.synod.files.Json;
 import dev.synod.runtime.Algorithms;
 import dev.synod.spec.manifest.Model;
 import dev.synod.web.report.Evidence.Source;
@@ -21,10 +20,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /** Writes the generated part of algorithms.md. */
 final class ClaimsManual {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
     /** A longer theorem is left to its module. */
     private static final int LONGEST_FORMULA = 130;
 
@@ -61,7 +62,7 @@ final class ClaimsManual {
             Path aboutFile = folder.resolve("about.json");
             JsonNode about = Files.exists(aboutFile) ? JSON.readTree(aboutFile.toFile()) : JSON.missingNode();
             entries.add(new Entry(folder, folder.getFileName().toString(), specs.relativize(folder).getName(0).toString(),
-                    about.path("summary").asText(), about.path("order").asInt(Integer.MAX_VALUE)));
+                    about.path("summary").asString(), about.path("order").asInt(Integer.MAX_VALUE)));
         }
         entries.sort(Comparator.comparingInt(Entry::order).thenComparing(Entry::family).thenComparing(Entry::name));
         return entries;

@@ -2,8 +2,6 @@ package dev.synod.web.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.algorithms.cost.AlgorithmSample;
 import dev.synod.check.counterexample.StepNames;
 import dev.synod.engine.State;
@@ -11,6 +9,7 @@ import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.search.ModelSearch;
 import dev.synod.engine.search.SearchOptions;
 import dev.synod.engine.value.ValueText;
+import dev.synod.files.Json;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.source.PrintedValues;
 import dev.synod.replay.stepping.Stepper.Taken;
@@ -37,6 +36,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Compares the arrows of each bundled quick counterexample with the network variable in its states. */
 @Tag("sweep")
@@ -57,7 +57,7 @@ class CounterexampleArrowsTest {
         try (StepNames names = new StepNames(List.of()); Replayer replayer = names.replayer(model)) {
             List<Optional<Taken>> steps = names.of(model, states);
             String packed = TraceRecord.of(names.trace(model, states, steps).orElseThrow(), replayer, 1, 1_000).index();
-            JsonNode index = new ObjectMapper()
+            JsonNode index = Json.MAPPER
                     .readTree(new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(packed))));
             Diagram diagram = new Diagram(states, index);
             for (int row = 0; row + 1 < states.size(); row++) {

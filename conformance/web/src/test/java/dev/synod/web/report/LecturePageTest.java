@@ -2,8 +2,8 @@ package dev.synod.web.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.algorithms.cost.AlgorithmSample;
+import dev.synod.files.Json;
 import dev.synod.web.step.Session;
 import dev.synod.web.step.StepServer;
 import dev.synod.web.step.StepTarget;
@@ -173,7 +173,7 @@ class LecturePageTest {
                 ====
                 """.formatted(names, invariants.replaceAll("\\w+", "$0 == f = Same")), "INIT Init NEXT Next INVARIANTS " + invariants);
         Session session = new Session(Targets.of(module));
-        session.execute(new ObjectMapper().createObjectNode().put("command", "random").put("count", 2));
+        session.execute(Json.MAPPER.createObjectNode().put("command", "random").put("count", 2));
         browser.open(Files.writeString(folder.resolve("wide.html"), session.export()), "2").untilText(".violated", "Name_f");
 
         assertThat(browser.run("return JSON.parse(data.textContent).slides[2].nodes[0].values.filter(v => v.changed).map(v => v.name)"))

@@ -2,8 +2,7 @@ package dev.synod.web.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
 import dev.synod.trace.reader.TraceSource;
@@ -16,6 +15,7 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** The network here never changes, and the traces have no clocks, so only {@code sent} can give an arrow. */
 @NullMarked
@@ -55,7 +55,7 @@ class LoggedMessagesTest {
             TraceRecord.Recorded recorded = TraceRecord.of(source, replayer, 1, 100);
             assertThat(recorded.result().verdict().word()).isEqualTo("ok");
             byte[] index = Base64.getDecoder().decode(recorded.index());
-            return new ObjectMapper().readTree(new GZIPInputStream(new ByteArrayInputStream(index)));
+            return Json.MAPPER.readTree(new GZIPInputStream(new ByteArrayInputStream(index)));
         }
     }
 

@@ -2,8 +2,6 @@ package dev.synod.web.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import java.io.IOException;
@@ -15,6 +13,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 class MachineSourcesTest {
 
@@ -26,7 +26,7 @@ class MachineSourcesTest {
         for (AlgorithmProvider<?, ?> algorithm : Algorithms.all()) {
             for (Map.Entry<String, JsonNode> action : sources.of(algorithm).properties()) {
                 String method = Character.toLowerCase(action.getKey().charAt(0)) + action.getKey().substring(1);
-                if (!action.getValue().has("environment") && !action.getValue().path("text").asText().contains(" " + method + "(")) {
+                if (!action.getValue().has("environment") && !action.getValue().path("text").asString().contains(" " + method + "(")) {
                     without.add(algorithm.name() + ": " + action.getKey());
                 }
             }
@@ -41,13 +41,13 @@ class MachineSourcesTest {
         Files.createDirectories(copy.getParent());
         Files.copy(Path.of("..", "..").resolve(file), copy);
         ObjectNode methods = new MachineSources(home.resolve("src/specs")).of(Algorithms.named("chang-roberts"));
-        assertThat(methods.at("/Start/text").asText()).contains(" start(");
+        assertThat(methods.at("/Start/text").asString()).contains(" start(");
     }
 
     @Test
     void saysWhichMethodItIsWhereThereIsNoSource(@TempDir Path elsewhere) throws IOException {
         ObjectNode methods = new MachineSources(elsewhere.resolve("specs")).of(Algorithms.named("chang-roberts"));
-        assertThat(methods.at("/Start/method").asText()).isEqualTo("ChangRoberts.start");
+        assertThat(methods.at("/Start/method").asString()).isEqualTo("ChangRoberts.start");
         assertThat(methods.path("Start").has("text")).isFalse();
     }
 }

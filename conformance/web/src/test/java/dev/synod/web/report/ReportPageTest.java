@@ -3,8 +3,6 @@ package dev.synod.web.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.audit.LastResults;
 import dev.synod.audit.measure.MessageBench;
 import dev.synod.audit.mutation.Explanation;
@@ -20,6 +18,7 @@ import dev.synod.explore.Algorithm;
 import dev.synod.explore.Mutants;
 import dev.synod.explore.RecordedTraces;
 import dev.synod.explore.explorer.Explorer;
+import dev.synod.files.Json;
 import dev.synod.replay.TraceFormats;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecFolders;
@@ -51,6 +50,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import org.w3c.dom.Document;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** The page in a real browser. The trace with the planted bug is the one of the README. */
 @Tag("sweep")
@@ -207,7 +207,7 @@ class ReportPageTest {
     private Path withoutMessages(String run) throws IOException {
         List<String> lines = new ArrayList<>();
         for (String line : Files.readAllLines(ROOT.resolve("traces/" + run + ".ndjson"))) {
-            lines.add(((ObjectNode) new ObjectMapper().readTree(line)).remove(List.of("network", "sent")).toString());
+            lines.add(((ObjectNode) Json.MAPPER.readTree(line)).remove(List.of("network", "sent")).toString());
         }
         return Files.write(Files.createTempFile(temp, "run", ".ndjson"), lines);
     }

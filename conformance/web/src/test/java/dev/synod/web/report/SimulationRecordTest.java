@@ -3,7 +3,6 @@ package dev.synod.web.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.reader.TraceReader;
 import dev.synod.trace.reader.TraceSource;
 import dev.synod.web.report.SimulationRecord.MalformedException;
@@ -13,6 +12,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 @NullMarked
 class SimulationRecordTest {

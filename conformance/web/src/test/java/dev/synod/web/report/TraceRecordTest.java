@@ -2,7 +2,7 @@ package dev.synod.web.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
 import dev.synod.replay.result.ReplayResult;
@@ -102,7 +102,7 @@ class TraceRecordTest {
                 """);
         try (Replayer replayer = Replayer.ofModule(module); TraceSource source = TraceFormats.OWN.open(trace)) {
             byte[] index = Base64.getDecoder().decode(TraceRecord.of(source, replayer, 1, 100).index());
-            assertThat(new ObjectMapper().readTree(new GZIPInputStream(new ByteArrayInputStream(index))).get("from"))
+            assertThat(Json.MAPPER.readTree(new GZIPInputStream(new ByteArrayInputStream(index))).get("from"))
                     .hasToString("[-1,-1,1,0]");
         }
     }

@@ -2,7 +2,6 @@ package dev.synod.web.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.algorithms.cost.AlgorithmSample;
 import dev.synod.explore.Mutants;
 import dev.synod.replay.Replayer;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Stepping through the bundled algorithms, against trace validation. */
 @Tag("sweep")
@@ -37,15 +37,15 @@ class AlgorithmsTest {
     @MethodSource("algorithms")
     void aRandomRunIsAllowedAndIsSavedAsAValidTraceThatOpensWithItsCode(String algorithm) throws IOException {
         User user = new User(Targets.of(algorithm)).send("random", "count", 30, "seed", SEED);
-        assertThat(user.answer.path("error").asText()).as("seed " + SEED).isEmpty();
+        assertThat(user.answer.path("error").asString()).as("seed " + SEED).isEmpty();
         assertThat(user.step()).isPositive();
-        assertThat(user.view.findValuesAsText("forbidden")).as("seed " + SEED).doesNotContain("true");
+        assertThat(user.view.findValuesAsString("forbidden")).as("seed " + SEED).doesNotContain("true");
         // With its default options, two-locks is meant to reach a cycle of waiting.
-        assertThat(user.view.get("checks")).as("seed " + SEED).filteredOn(check -> !check.get("name").asText().equals("NoCycle"))
-                .noneMatch(check -> check.path("value").asText().equals("FALSE"));
+        assertThat(user.view.get("checks")).as("seed " + SEED).filteredOn(check -> !check.get("name").asString().equals("NoCycle"))
+                .noneMatch(check -> check.path("value").asString().equals("FALSE"));
         JsonNode states = user.view.get("states");
         User again = new User(Targets.of(user.save(folder))).send("go", "step", 1_000);
-        assertThat(again.view.at("/trace/verdict").asText()).isEqualTo("ok");
+        assertThat(again.view.at("/trace/verdict").asString()).isEqualTo("ok");
         assertThat(again.view.has("network")).as(again.view.get("notes").toString()).isTrue();
         assertThat(again.view.at("/states/1")).isEqualTo(states.get(1));
     }
@@ -65,7 +65,7 @@ class AlgorithmsTest {
                 user.send("go", "step", 0).send("random", "count", 60, "seed", seed);
                 List<Boolean> forbidden = new ArrayList<>();
                 user.view.at("/run/rows").forEach(row -> {
-                    if (!Set.of("Init", "restart").contains(row.get("action").asText())) {
+                    if (!Set.of("Init", "restart").contains(row.get("action").asString())) {
                         forbidden.add(row.get("forbidden").asBoolean());
                     }
                 });
@@ -79,7 +79,7 @@ class AlgorithmsTest {
     @Test
     void aSearchThroughAMutantFindsAViolatedInvariantAndNoneInTheCorrectCode() throws InterruptedException {
         User correct = new User(Targets.of("chang-roberts"));
-        String invariant = correct.view.get("checks").findValuesAsText("name").stream().map(name -> "~" + name)
+        String invariant = correct.view.get("checks").findValuesAsString("name").stream().map(name -> "~" + name)
                 .collect(Collectors.joining(" \\/ "));
         assertThat(correct.find(invariant, 10_000)).startsWith("Impossible from here with 3 nodes");
         assertThat(new User(Targets.mutant("chang-roberts", "letsSmallerIdentitiesPass", Map.of())).find(invariant, 10_000))

@@ -144,7 +144,7 @@ class ExamQuestionsTest {
         assertThat(user.find("status[\"n3\"] = \"leader\"", 100_000)).contains("never has \"leader\", only", "\"elected\"")
                 .doesNotContain("\"Leader\"");
         assertThat(user.find("\\E n \\in DOMAIN status : status[n] = \"Leader\"", 100_000)).contains("status never has \"Leader\"");
-        assertThat(user.answer.get("goal").asText()).endsWith("status[n] = \"Leader\"");
+        assertThat(user.answer.get("goal").asString()).endsWith("status[n] = \"Leader\"");
         assertThat(user.find("status.n3 = \"elected\" /\\ 1 = 2", 100_000)).doesNotContain("never has");
     }
 
@@ -250,9 +250,9 @@ class ExamQuestionsTest {
 
     @Test
     void theBoundsHaveTheSizesOfAModelButNotItsScript() {
-        assertThat(new User(Targets.of("paxos")).view.get("bounds").asText())
+        assertThat(new User(Targets.of("paxos")).view.get("bounds").asString())
                 .isEqualTo("Learner <- {\"p3\"}; Nat <- 0..0; Proposer <- {\"p1\", \"p2\"}");
-        assertThat(new User(Targets.of("pbft")).view.get("bounds").asText()).isEqualTo("Nat <- 0..1");
+        assertThat(new User(Targets.of("pbft")).view.get("bounds").asString()).isEqualTo("Nat <- 0..1");
     }
 
     @Test

@@ -2,8 +2,7 @@ package dev.synod.web.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /** The slides of the narrated runs show what their sentences claim. */
 @Tag("sweep")
@@ -26,7 +27,7 @@ class NarratedRunsTest {
     }
 
     private static JsonNode saying(List<JsonNode> slides, String words) {
-        return slides.stream().filter(slide -> slide.get("sentence").asText().contains(words)).findFirst().orElseThrow();
+        return slides.stream().filter(slide -> slide.get("sentence").asString().contains(words)).findFirst().orElseThrow();
     }
 
     private static JsonNode last(List<JsonNode> slides) {
@@ -35,12 +36,12 @@ class NarratedRunsTest {
 
     /** Returns the values that a slide shows under a label, in the order of the nodes. */
     private static List<String> shown(JsonNode slide, String label) {
-        return slide.findParents("text").stream().filter(each -> each.path("name").asText().equals(label))
-                .map(each -> each.get("text").asText()).toList();
+        return slide.findParents("text").stream().filter(each -> each.path("name").asString().equals(label))
+                .map(each -> each.get("text").asString()).toList();
     }
 
     private static List<String> drawn(JsonNode slide) {
-        return slide.get("messages").findValuesAsText("text");
+        return slide.get("messages").findValuesAsString("text");
     }
 
     @Test
@@ -48,8 +49,8 @@ class NarratedRunsTest {
         List<JsonNode> run = slides("paxos/highest-number");
         assertThat(drawn(run.get(2))).contains("Promise(3, " + NONE + ")");
         assertThat(drawn(saying(run, "It reports (4, B)"))).contains("Promise(11, (3, A))", "Promise(11, (4, B))");
-        assertThat(saying(run, "It reports (4, B)").findValuesAsText("named")).contains("Promise(n: 11, (vBal: 4, vVal: B))");
-        assertThat(saying(run, "4 is higher than 3").findValuesAsText("named")).contains("Accept(n: 11, val: B)");
+        assertThat(saying(run, "It reports (4, B)").findValuesAsString("named")).contains("Promise(n: 11, (vBal: 4, vVal: B))");
+        assertThat(saying(run, "4 is higher than 3").findValuesAsString("named")).contains("Accept(n: 11, val: B)");
         assertThat(shown(saying(run, "reports two values"), "heard")).contains("{[3, A], [4, B]}");
         assertThat(drawn(saying(run, "4 is higher than 3"))).contains("Accept(11, B)");
         assertThat(shown(saying(run, "B is chosen, while"), "chosen")).containsExactly("{B}");
@@ -83,8 +84,8 @@ class NarratedRunsTest {
     void eachSentenceNamesTheClockOfItsEvent() throws IOException {
         List<JsonNode> run = slides("vector-clock/concurrent");
         for (JsonNode slide : run.subList(1, run.size())) {
-            int actor = slide.findValuesAsText("acts").indexOf("true");
-            assertThat(slide.get("sentence").asText()).contains(shown(slide, "clock").get(actor));
+            int actor = slide.findValuesAsString("acts").indexOf("true");
+            assertThat(slide.get("sentence").asString()).contains(shown(slide, "clock").get(actor));
         }
         assertThat(shown(last(run), "clock")).containsExactly("[3, 0, 0]", "[2, 2, 0]", "[2, 2, 3]");
     }
@@ -105,11 +106,11 @@ class NarratedRunsTest {
         List<JsonNode> three = slides("oral-messages/three-generals");
         assertThat(drawn(three.get(1))).containsOnly("Oral([], attack)");
         assertThat(drawn(last(three))).contains("Oral([p1], retreat)");
-        assertThat(last(three).findValuesAsText("traitor")).containsExactly("false", "false", "true");
+        assertThat(last(three).findValuesAsString("traitor")).containsExactly("false", "false", "true");
         assertThat(shown(last(three), "decision")).startsWith("retreat");
         JsonNode twin = last(slides("oral-messages/three-lying-commander"));
-        assertThat(twin.findValuesAsText("traitor")).containsExactly("true", "false", "false");
-        assertThat(twin.at("/nodes/1").findValuesAsText("text")).isEqualTo(last(three).at("/nodes/1").findValuesAsText("text"));
+        assertThat(twin.findValuesAsString("traitor")).containsExactly("true", "false", "false");
+        assertThat(twin.at("/nodes/1").findValuesAsString("text")).isEqualTo(last(three).at("/nodes/1").findValuesAsString("text"));
         assertThat(shown(last(slides("oral-messages/four-generals")), "decision")).containsExactly("attack", NONE, "attack");
         assertThat(shown(last(slides("oral-messages/four-lying-commander")), "decision")).containsExactly("attack", "attack", "attack");
     }
@@ -117,7 +118,7 @@ class NarratedRunsTest {
     /** A template may leave out the names of nodes, which the arrow shows, and nothing else. */
     @Test
     void noTemplateHidesAFieldOfAReceivedMessage() throws IOException {
-        ObjectMapper json = new ObjectMapper();
+        ObjectMapper json = Json.MAPPER;
         List<String> checked = new ArrayList<>();
         try (Stream<Path> files = Files.walk(Targets.ROOT.resolve("traces"))) {
             for (Path file : files.filter(each -> each.toString().endsWith(".ndjson")).toList()) {
@@ -127,9 +128,9 @@ class NarratedRunsTest {
                 }
                 JsonNode templates = json.readTree(lines.get(0)).at("/source/lecture/messages");
                 for (JsonNode message : json.readTree(lines.toString()).findParents("type")) {
-                    String type = message.get("type").asText();
+                    String type = message.get("type").asString();
                     if (templates.has(type)) {
-                        assertThat(hidden(templates.get(type).asText(), "", message)).as("%s in %s", type, file).isEmpty();
+                        assertThat(hidden(templates.get(type).asString(), "", message)).as("%s in %s", type, file).isEmpty();
                         checked.add(type);
                     }
                 }
@@ -144,7 +145,7 @@ class NarratedRunsTest {
         if (value.has("#map")) {
             JsonNode pairs = value.get("#map");
             return IntStream.range(0, pairs.size()).mapToObj(pairs::get)
-                    .flatMap(pair -> hidden(template, path + "." + pair.get(0).asText(), pair.get(1)));
+                    .flatMap(pair -> hidden(template, path + "." + pair.get(0).asString(), pair.get(1)));
         }
         if (value.isNull() && template.contains(path + ".")) {
             // The fields of null are shown as a dash.
@@ -154,9 +155,9 @@ class NarratedRunsTest {
         if (value.has("#set")) {
             value.get("#set").forEach(element -> hidden(template, path, element).forEach(hidden::add));
         } else if (value.isObject() && !value.has("#tup")) {
-            value.fieldNames().forEachRemaining(name -> hidden(template, path.isEmpty() ? name : path + "." + name, value.get(name))
+            value.propertyNames().forEach(name -> hidden(template, path.isEmpty() ? name : path + "." + name, value.get(name))
                     .forEach(hidden::add));
-        } else if (!path.equals("type") && !value.asText().matches("[pn]\\d") && !List.of(template.split("[{},|]")).contains(path)) {
+        } else if (!path.equals("type") && !value.asString().matches("[pn]\\d") && !List.of(template.split("[{},|]")).contains(path)) {
             hidden.add(path);
         }
         return hidden.stream();

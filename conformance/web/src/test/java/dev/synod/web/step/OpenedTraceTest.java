@@ -3,7 +3,6 @@ package dev.synod.web.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** What the page claims about a trace, and what it does not. */
 class OpenedTraceTest {
@@ -41,8 +41,8 @@ class OpenedTraceTest {
     @Test
     void eventsAfterAnUnknownStateAreShownAndNotJudged() throws IOException {
         User user = events("", "no JSON\nnor this\n", 1, 7, 1, 2).send("go", "step", 4);
-        assertThat(user.view.at("/run/rows").findValuesAsText("forbidden")).containsExactly("false", "false", "true", "false", "false");
-        assertThat(user.view.at("/move/kind").asText()).isEqualTo("LOGGED");
+        assertThat(user.view.at("/run/rows").findValuesAsString("forbidden")).containsExactly("false", "false", "true", "false", "false");
+        assertThat(user.view.at("/move/kind").asString()).isEqualTo("LOGGED");
         assertThat(user.value("x")).contains("does not give x");
         assertThat(user.labels()).isEmpty();
         assertThat(user.view.get("notes").toString()).contains("The rest of the trace cannot be read");
@@ -51,30 +51,30 @@ class OpenedTraceTest {
 
     @Test
     void aClaimThatIsNoLongerTrueIsNotRepeated() throws IOException {
-        assertThat(events("'violates':'Low'", "", 1, 2).view.at("/trace/verdict").asText()).isEqualTo("violated");
+        assertThat(events("'violates':'Low'", "", 1, 2).view.at("/trace/verdict").asString()).isEqualTo("violated");
         for (String claim : List.of("'violates':'Low'", "'result':'deadlock failure'")) {
             User user = events(claim, "", 1);
             assertThat(user.view.at("/trace/failures")).isEmpty();
             assertThat(user.view.get("notes").toString()).contains("was recorded as");
         }
-        assertThat(events("'loop':0", "", 1).view.at("/trace/failures/0/text").asText()).contains("is not the loop's first");
+        assertThat(events("'loop':0", "", 1).view.at("/trace/failures/0/text").asString()).contains("is not the loop's first");
     }
 
     @Test
     void aFailureHasTheSentenceOfItsRule() throws IOException {
         String rule = "/trace/failures/0/rule";
-        assertThat(events("", "", 1, 1).view.at(rule).asText()).isEqualTo("IsNew: The number changes.");
-        assertThat(events("'violates':'Low'", "", 1, 2).view.at(rule).asText()).isEqualTo("It stays below two.");
+        assertThat(events("", "", 1, 1).view.at(rule).asString()).isEqualTo("IsNew: The number changes.");
+        assertThat(events("'violates':'Low'", "", 1, 2).view.at(rule).asString()).isEqualTo("It stays below two.");
         JsonNode loop = events("'violates':'Low','loop':0", "", 1, 0).view.at("/trace/failures/0");
-        assertThat(loop.get("kind").asText()).isEqualTo("liveness");
-        assertThat(loop.get("rule").asText()).isEqualTo("It stays below two.");
+        assertThat(loop.get("kind").asString()).isEqualTo("liveness");
+        assertThat(loop.get("rule").asString()).isEqualTo("It stays below two.");
     }
 
     @Test
     void aRejectedEventHasTheCauseThatValidationFound() throws IOException {
         JsonNode failure = events("", "", 2, 1, 1).view.at("/run/failure");
         assertThat(failure.get("step").asInt()).isEqualTo(3);
-        assertThat(failure.get("causes").findValuesAsText("n")).containsExactly("2");
+        assertThat(failure.get("causes").findValuesAsString("n")).containsExactly("2");
     }
 
     @Test
@@ -90,16 +90,16 @@ class OpenedTraceTest {
                 """);
         User user = new User(Targets.trace(trace, module, config));
         assertThat(user.view.at("/run/failure/step").asInt()).isEqualTo(3);
-        assertThat(user.view.at("/run/failure/causes").findValuesAsText("n")).containsExactly("2");
+        assertThat(user.view.at("/run/failure/causes").findValuesAsString("n")).containsExactly("2");
     }
 
     @Test
     void aLassoThatTlcPrintedHasItsLoop() throws IOException {
         User user = open("tlc.txt", "State 1: <Init>\nx = 0\n\nState 2: <To>\nx = 1\n\nState 3: <To>\nx = 2\n\nBack to state 2: <To>\n");
-        assertThat(user.view.at("/trace/failures/0/text").asText()).contains("steps 2 to 3 repeat forever");
+        assertThat(user.view.at("/trace/failures/0/text").asString()).contains("steps 2 to 3 repeat forever");
         assertThat(user.send("forward").step()).isEqualTo(2);
-        assertThat(user.send("export").answer.get("file").asText()).contains("\"again\":2");
-        assertThat(open("stays.txt", "State 1: <Init>\nx = 0\n\nState 2: Stuttering\n").view.at("/trace/failures/0/text").asText())
+        assertThat(user.send("export").answer.get("file").asString()).contains("\"again\":2");
+        assertThat(open("stays.txt", "State 1: <Init>\nx = 0\n\nState 2: Stuttering\n").view.at("/trace/failures/0/text").asString())
                 .contains("stays forever");
     }
 
@@ -108,8 +108,8 @@ class OpenedTraceTest {
     void valuesOverNatAreMarkedAsBoundedAndDoNotDependOnTheBound() {
         StepTarget run = Targets.of("paxos/adopt");
         User user = new User(run).send("go", "step", 14);
-        assertThat(user.view.get("checks")).allMatch(check -> check.path("value").asText().equals("TRUE"))
-                .filteredOn(check -> check.hasNonNull("bounded")).extracting(check -> check.get("name").asText())
+        assertThat(user.view.get("checks")).allMatch(check -> check.path("value").asString().equals("TRUE"))
+                .filteredOn(check -> check.hasNonNull("bounded")).extracting(check -> check.get("name").asString())
                 .contains("TypeOK", "OneChosen").doesNotContain("Agreement");
         assertThat(user.value("Chosen")).isEqualTo("{}");
         assertThat(user.send("forward").value("Chosen")).isEqualTo("{\"A\"}");

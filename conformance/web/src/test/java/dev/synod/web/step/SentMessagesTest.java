@@ -32,14 +32,14 @@ class SentMessagesTest {
     @Test
     void theCodeFollowsATraceWithItsOwnMessages() throws IOException {
         User user = open(run());
-        assertThat(user.view.at("/trace/verdict").asText()).isEqualTo("ok");
+        assertThat(user.view.at("/trace/verdict").asString()).isEqualTo("ok");
         assertThat(user.view.get("notes").toString()).doesNotContain("The code is not run", "does not take that step");
     }
 
     @Test
     void aStepThatLogsTooFewMessagesIsForbidden() throws IOException {
         User user = open(run().replaceFirst("\"to\":\\[\"p\\d\",", "\"to\":[")).send("go", "step", 1);
-        assertThat(user.view.at("/trace/verdict").asText()).isEqualTo("diverged");
+        assertThat(user.view.at("/trace/verdict").asString()).isEqualTo("diverged");
         assertThat(user.view.at("/run/rows/1/forbidden").asBoolean()).isTrue();
         assertThat(user.view.toString()).contains("and the code did not").doesNotContain("(sent)", "(interrupted)");
     }

@@ -58,11 +58,11 @@ class SessionTest {
     @Test
     void infiniteSetsOfInitialAndNextValuesAskForOne() throws IOException {
         User user = new User(Targets.of(Targets.counter(folder, "Init == x \\in Nat\nNext == x' \\in Nat /\\ x' > x")));
-        assertThat(user.view.at("/actions/0/open").asText()).contains("Nat");
-        assertThat(user.send("try", "action", "Init", "values", Map.of("x", "-1")).answer.at("/why/text").asText())
+        assertThat(user.view.at("/actions/0/open").asString()).contains("Nat");
+        assertThat(user.send("try", "action", "Init", "values", Map.of("x", "-1")).answer.at("/why/text").asString())
                 .startsWith("No initial");
         user.send("try", "action", "Init", "values", Map.of("x", "5")).take("");
-        assertThat(user.send("try", "action", "Next", "values", Map.of("x'", "x - 1")).answer.at("/why/obstacle/conjunct").asText())
+        assertThat(user.send("try", "action", "Next", "values", Map.of("x'", "x - 1")).answer.at("/why/obstacle/conjunct").asString())
                 .isEqualTo("x' > x");
         assertThat(user.send("try", "action", "Next", "values", Map.of("x'", "x + 4")).take("").value("<<x, x'>>")).isEqualTo("<<5, 9>>");
     }
@@ -106,7 +106,7 @@ class SessionTest {
     void aMoveOfAnOutdatedListIsRefused() throws IOException {
         User user = bank();
         long list = user.view.at("/choices/list").asLong();
-        assertThat(user.take("Withdraw a1, 1)").send("take", "index", 0, "list", list).answer.get("error").asText())
+        assertThat(user.take("Withdraw a1, 1)").send("take", "index", 0, "list", list).answer.get("error").asString())
                 .contains("has changed");
         assertThat(user.send("view").step()).isEqualTo(1);
     }
@@ -156,11 +156,11 @@ class SessionTest {
         User user = bank().take("Withdraw a1, 2)").send("back").take("Withdraw a1, 1)").take("Withdraw a1, 1)");
         Path module = folder.resolve("Bank.tla");
         Files.writeString(module, Targets.BANK.replace("balance[a] >= n", "balance[a] >= )"));
-        assertThat(user.send("poll").answer.get("broken").asText()).contains("does not parse");
+        assertThat(user.send("poll").answer.get("broken").asString()).contains("does not parse");
         assertThat(user.value("Solvent")).isEqualTo("FALSE");
         assertThat(user.value("balance[a2]")).contains("while the module does not parse");
         Files.writeString(module, Targets.BANK.replace("balance[a] >= n", "balance[a] = 2"));
-        assertThat(user.send("poll").answer.get("message").asText()).contains("Step 2, Withdraw", "is not valid now");
+        assertThat(user.send("poll").answer.get("message").asString()).contains("Step 2, Withdraw", "is not valid now");
         assertThat(user.answer.get("broken").isNull()).isTrue();
         assertThat(user.value("balance[a1]")).isEqualTo("1");
         assertThat(user.view.get("branches")).hasSize(3);
@@ -180,16 +180,16 @@ class SessionTest {
                 + "Down == x' = x - 1\nNext == Up \\/ Down");
         String text = Files.readString(module);
         User user = new User(Targets.of(module)).take("Up").take("Down").take("Down").send("go", "step", 1).take("Up").take("Up");
-        List<String> branches = user.view.get("branches").findValuesAsText("label");
+        List<String> branches = user.view.get("branches").findValuesAsString("label");
         String value = user.value("x");
 
         Files.writeString(module, text.replace(right, typo) + "\n".repeat(50));
-        assertThat(user.send("poll").answer.get("message").asText()).contains(message, reason);
+        assertThat(user.send("poll").answer.get("message").asString()).contains(message, reason);
         assertThat(user.view.get("invalid").isEmpty()).isEqualTo(message.startsWith("All"));
         Files.writeString(module, text);
-        assertThat(user.send("poll").answer.get("message").asText()).contains("All your steps are valid");
+        assertThat(user.send("poll").answer.get("message").asString()).contains("All your steps are valid");
 
-        assertThat(user.view.get("branches").findValuesAsText("label")).isEqualTo(branches).hasSize(3);
+        assertThat(user.view.get("branches").findValuesAsString("label")).isEqualTo(branches).hasSize(3);
         assertThat(user.step()).isEqualTo(3);
         assertThat(user.value("x")).isEqualTo(value);
     }
@@ -206,7 +206,7 @@ class SessionTest {
     @Test
     void aTraceShowsItsHiddenSteps() throws IOException {
         User user = new User(Targets.trace(hiddenTrace(), folder.resolve("Count.tla"), null));
-        assertThat(user.view.at("/run/rows").findValuesAsText("action")).startsWith("Init", "Tick").endsWith("Reset");
+        assertThat(user.view.at("/run/rows").findValuesAsString("action")).startsWith("Init", "Tick").endsWith("Reset");
         assertThat(user.view.at("/trace/candidates").asInt()).isEqualTo(2);
     }
 
@@ -255,7 +255,8 @@ class SessionTest {
                 State 2: <Add line 5, col 11 to line 5, col 20 of module Count>
                 x = 3
                 """);
-        assertThat(new User(Targets.trace(printed, module, null)).send("forward").view.at("/move/label").asText()).isEqualTo("Add(n = 3)");
+        assertThat(new User(Targets.trace(printed, module, null)).send("forward").view.at("/move/label").asString())
+                .isEqualTo("Add(n = 3)");
         Path log = Files.writeString(folder.resolve("app.log"), "{\"op\":\"Add\",\"by\":2}\n{\"op\":\"Add\",\"by\":7}\n");
         Path mapping = Files.writeString(folder.resolve("app.json"), """
                 {"format":"synod-mapping/1","spec":"Count","action":"/op","arguments":{"Add":{"n":"/by"}}}""");

@@ -2,18 +2,19 @@ package dev.synod.web.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.ObjectMapper;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Sends a session the commands that the page would send. */
 final class User {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = Json.MAPPER;
 
     private final Session session;
     JsonNode answer;
@@ -43,13 +44,13 @@ final class User {
     }
 
     List<String> labels() {
-        return view.at("/choices/items").findValuesAsText("label");
+        return view.at("/choices/items").findValuesAsString("label");
     }
 
     /** Returns the value of an expression, or the error. */
     String value(String expression) {
         send("evaluate", "text", expression);
-        return answer.has("value") ? answer.get("value").asText() : answer.get("error").asText();
+        return answer.has("value") ? answer.get("value").asString() : answer.get("error").asString();
     }
 
     String find(String predicate, int limit, Object... more) throws InterruptedException {
@@ -58,7 +59,7 @@ final class User {
             Thread.sleep(5);
             send("poll");
         }
-        return answer.path("message").asText(answer.path("error").asText());
+        return answer.path("message").asString(answer.path("error").asString());
     }
 
     int step() {
@@ -66,6 +67,6 @@ final class User {
     }
 
     Path save(Path folder) throws IOException {
-        return Files.writeString(folder.resolve("run.ndjson"), send("save").answer.get("file").asText());
+        return Files.writeString(folder.resolve("run.ndjson"), send("save").answer.get("file").asString());
     }
 }

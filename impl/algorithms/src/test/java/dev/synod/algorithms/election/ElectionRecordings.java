@@ -1,9 +1,9 @@
 package dev.synod.algorithms.election;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.recordings.Recordings;
 import java.io.IOException;
 import java.util.List;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** What can be tampered with in any election that begins with the action Start and tells of each node its status. */
 public abstract class ElectionRecordings extends Recordings {
@@ -17,7 +17,7 @@ public abstract class ElectionRecordings extends Recordings {
     protected final void twoLeaders(List<ObjectNode> base, String about, String action, String status, int skip)
             throws IOException {
         tampered("two-leaders", base, about,
-                t -> state(first(t, is(action).and(e -> state(e).path("status").asText().equals(status)), skip))
+                t -> state(first(t, is(action).and(e -> state(e).path("status").asString().equals(status)), skip))
                         .put("status", "elected"));
     }
 

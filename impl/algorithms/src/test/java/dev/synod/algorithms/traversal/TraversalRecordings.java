@@ -1,10 +1,10 @@
 package dev.synod.algorithms.traversal;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.List;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** What there is to record of every traversal: graphs of several shapes, and what was tampered with in one of them. */
 public abstract class TraversalRecordings extends Recordings {

@@ -1,7 +1,5 @@
 package dev.synod.audit.mutation.model;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.audit.mutation.model.StrengthReport.MutantRow;
 import dev.synod.check.CheckListener;
 import dev.synod.check.CheckSettings;
@@ -31,6 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Keeps a killed mutant as a sibling of its model, so that every check shows that the property can fail. */
 @NullMarked

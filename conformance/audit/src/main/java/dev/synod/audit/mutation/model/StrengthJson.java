@@ -1,8 +1,5 @@
 package dev.synod.audit.mutation.model;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.audit.mutation.Explanation;
 import dev.synod.audit.mutation.ModelMutant;
 import dev.synod.audit.mutation.MutantStatus;
@@ -18,6 +15,9 @@ import dev.synod.spec.text.Words;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** The JSON of a {@link StrengthReport}. */
 @NullMarked
@@ -34,7 +34,7 @@ public final class StrengthJson {
         }
         ObjectNode counts = root.putObject("counts").put("generated", report.generated());
         for (MutantStatus status : MutantStatus.values()) {
-            counts.put(label(status), counts.path(label(status)).asInt() + card.count(status));
+            counts.put(label(status), counts.path(label(status)).asInt(0) + card.count(status));
         }
         counts.put("setApart", card.count(MutantStatus.SET_APART));
         ArrayNode models = root.putArray("models");

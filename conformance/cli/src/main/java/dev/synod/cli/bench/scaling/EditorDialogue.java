@@ -1,6 +1,6 @@
 package dev.synod.cli.bench.scaling;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.files.Json;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,13 +12,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.ObjectMapper;
 
 /** Plays an editor: opens a module in the language server, and waits after each edit for the diagnostic that it causes. */
 @NullMarked
 final class EditorDialogue {
     private static final int EDITS = 10;
 
-    private final ObjectMapper json = new ObjectMapper();
+    private final ObjectMapper json = Json.MAPPER;
     private final InputStream fromServer;
     private final OutputStream toServer;
 

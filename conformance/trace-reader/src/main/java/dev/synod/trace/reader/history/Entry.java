@@ -1,20 +1,21 @@
 package dev.synod.trace.reader.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.NullNode;
 
 /** An invocation or a completion, with its line. */
 @NullMarked
 public record Entry(JsonNode json, long line) {
     /** Returns the name of its process. */
     public String process() {
-        return json.path("process").asText();
+        return JsonTrees.text(json.path("process"));
     }
 
     /** Returns the name of its function. */
     public String function() {
-        return json.path("f").asText();
+        return JsonTrees.text(json.path("f"));
     }
 
     /** Returns its value; JSON's null if it has none. */
@@ -24,6 +25,6 @@ public record Entry(JsonNode json, long line) {
 
     /** Returns whether its type is the given one: invoke, ok, fail or info. */
     public boolean is(String type) {
-        return json.path("type").asText().equals(type);
+        return JsonTrees.text(json.path("type")).equals(type);
     }
 }

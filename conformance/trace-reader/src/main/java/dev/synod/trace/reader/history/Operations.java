@@ -1,8 +1,8 @@
 package dev.synod.trace.reader.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.Records;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * The calls of a history, in the order of their starts.
@@ -32,10 +33,11 @@ public record Operations(String name, List<Call> calls, Map<String, Long> skippe
         try (records) {
             for (JsonNode json = records.next(); json != null; json = records.next()) {
                 Entry entry = new Entry(json, records.line());
-                if (json.isTextual() || entry.process().equals("nemesis")) {
-                    skipped.merge(json.isTextual() ? "other text" : "of the nemesis", 1L, Long::sum);
-                } else if (json.path("process").isValueNode() && json.path("f").isTextual() && TYPES.contains(json.path("type").asText())) {
-                    json.fieldNames().forEachRemaining(ignored::add);
+                if (json.isString() || entry.process().equals("nemesis")) {
+                    skipped.merge(json.isString() ? "other text" : "of the nemesis", 1L, Long::sum);
+                } else if (json.path("process").isValueNode() && json.path("f").isString()
+                    && TYPES.contains(JsonTrees.text(json.path("type")))) {
+                    json.propertyNames().forEach(ignored::add);
                     entries.add(entry);
                 } else {
                     throw new TraceFormatException(name, entry.line(), 0, Printable.line(json.toString(), 80),

@@ -1,6 +1,5 @@
 package dev.synod.trace.reader.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceFormatException;
 import java.math.BigDecimal;
@@ -28,6 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * Orders the calls of a history by their times, where these differ from the order of the lines. A line is often written a little late, or
@@ -145,12 +145,12 @@ final class RealTime {
     }
 
     static Optional<BigDecimal> time(JsonNode json) {
-        if (!json.isTextual()) {
+        if (!json.isString()) {
             return json.isNumber() && Double.isFinite(json.doubleValue()) ? Optional.of(json.decimalValue()) : Optional.empty();
-        } else if (NUMBER.matcher(json.textValue()).matches()) {
-            return Optional.of(new BigDecimal(json.textValue()));
+        } else if (NUMBER.matcher(json.stringValue()).matches()) {
+            return Optional.of(new BigDecimal(json.stringValue()));
         }
-        String text = OFFSET.matcher(json.textValue()).replaceFirst("$1:$2").replace(' ', 'T').replace(',', '.');
+        String text = OFFSET.matcher(json.stringValue(null)).replaceFirst("$1:$2").replace(' ', 'T').replace(',', '.');
         try {
             TemporalAccessor parsed = DateTimeFormatter.ISO_DATE_TIME.parseBest(text.contains("T") ? text : "1970-01-01T" + text,
                     Instant::from, LocalDateTime::from);

@@ -1,8 +1,7 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.reader.syntax.BareWord;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.Mismatch;
 import dev.synod.trace.reader.syntax.NamedGroups;
 import dev.synod.trace.reader.syntax.Pointers;
@@ -13,6 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * A condition on a record of a log. Its text says what such a record is.
@@ -64,13 +65,13 @@ public record Condition(Predicate<JsonNode> test, List<JsonPointer> places, Stri
             }
             return false;
         }, List.of(at), at + (values.size() == 1 ? " = " + values.get(0) : " in " + values),
-                values.stream().filter(JsonNode::isTextual).map(value -> new Word(at, value.textValue())).toList());
+                values.stream().filter(JsonNode::isString).map(value -> new Word(at, value.stringValue(null))).toList());
     }
 
     static Condition matches(JsonPointer at, NamedGroups pattern) {
         return new Condition(record -> {
             try {
-                return Pointers.at(record, at).isValueNode() && pattern.find(Pointers.at(record, at).asText(), 0) != null;
+                return Pointers.at(record, at).isValueNode() && pattern.find(JsonTrees.text(Pointers.at(record, at)), 0) != null;
             } catch (Mismatch e) {
                 throw new Undecided(e);
             }
@@ -94,8 +95,8 @@ public record Condition(Predicate<JsonNode> test, List<JsonPointer> places, Stri
 
     /** Returns the number that a field is or spells; null if there is none. */
     static @Nullable BigDecimal number(JsonNode field) {
-        if (field.isTextual()) {
-            return NUMBER.matcher(field.textValue()).matches() ? new BigDecimal(field.textValue()) : null;
+        if (field.isString()) {
+            return NUMBER.matcher(field.stringValue()).matches() ? new BigDecimal(field.stringValue()) : null;
         }
         return field.isNumber() && Double.isFinite(field.doubleValue()) ? field.decimalValue() : null;
     }
@@ -125,7 +126,7 @@ public record Condition(Predicate<JsonNode> test, List<JsonPointer> places, Stri
 
     private static boolean same(JsonNode one, JsonNode other) {
         if (one instanceof BareWord || other instanceof BareWord) {
-            return one.isValueNode() && other.isValueNode() && one.asText().equals(other.asText());
+            return one.isValueNode() && other.isValueNode() && JsonTrees.text(one).equals(JsonTrees.text(other));
         }
         return one.isNumber() && other.isNumber() && !(one.isIntegralNumber() && other.isIntegralNumber())
                 ? one.doubleValue() == other.doubleValue() : one.equals(other);

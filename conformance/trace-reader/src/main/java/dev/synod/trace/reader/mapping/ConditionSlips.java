@@ -1,8 +1,7 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.reader.syntax.BareWord;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.Pointers;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Finds the evidence that a condition of a check or a rule is miswritten, so that what it guards is left out. */
 @NullMarked
@@ -50,7 +51,7 @@ final class ConditionSlips {
             if (words != null) {
                 JsonNode value = Pointers.at(line, at);
                 Set<JsonNode> values = logged.computeIfAbsent(at, _ -> new LinkedHashSet<>());
-                if (value.isValueNode() && (values.size() < MOST_VALUES || words.contains(value.asText()))) {
+                if (value.isValueNode() && (values.size() < MOST_VALUES || words.contains(JsonTrees.text(value)))) {
                     values.add(value);
                 }
             }
@@ -81,16 +82,16 @@ final class ConditionSlips {
 
     private Optional<String> cause(Condition.Word word, boolean hasHeld) {
         Set<JsonNode> values = logged.getOrDefault(word.at(), Set.of());
-        Optional<JsonNode> alike = values.stream().filter(value -> value.asText().equals(word.text())).findFirst();
+        Optional<JsonNode> alike = values.stream().filter(value -> JsonTrees.text(value).equals(word.text())).findFirst();
         if (alike.isPresent()) {
-            return alike.filter(value -> !hasHeld && values.stream().noneMatch(JsonNode::isTextual) && !(value instanceof BareWord))
+            return alike.filter(value -> !hasHeld && values.stream().noneMatch(JsonNode::isString) && !(value instanceof BareWord))
                     .map(value -> "some have " + value + " without quotes");
         }
         boolean isAction = keys.action != null && word.at().equals(keys.action.at());
         if (isAction && isName(word.text())) {
             return Optional.empty();
         }
-        return values.stream().map(JsonNode::asText).filter(text -> isAction && word.text().equals(keys.actionNames.get(text))
+        return values.stream().map(JsonTrees::text).filter(text -> isAction && word.text().equals(keys.actionNames.get(text))
                         || NearMisses.isMisspelling(word.text(), text) && !(isAction && isName(text))
                                 && !wanted.getOrDefault(word.at(), Set.of()).contains(text))
                 .findFirst().map(text -> "some have \"" + text + "\"");

@@ -1,6 +1,5 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.SimilarNames;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Finds the conditions of a mapping that hold for no line. A misspelt one leaves a check or a step out without any error. */
 @NullMarked

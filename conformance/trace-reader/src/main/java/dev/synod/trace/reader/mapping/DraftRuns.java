@@ -1,7 +1,6 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -9,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Finds the fields that may tell the objects of a log apart, such as orders or requests, for a draft. */
 @NullMarked
@@ -40,7 +41,7 @@ public final class DraftRuns {
     /** Returns the number of groups; 0 if they do not look like runs. */
     private static int groups(List<JsonNode> lines, JsonPointer action, List<JsonPointer> id) {
         Map<List<JsonNode>, String> first = new HashMap<>();
-        lines.forEach(line -> first.putIfAbsent(id.stream().map(line::at).toList(), line.at(action).asText()));
+        lines.forEach(line -> first.putIfAbsent(id.stream().map(line::at).toList(), JsonTrees.text(line.at(action))));
         long alike = first.values().stream().collect(Collectors.groupingBy(name -> name, Collectors.counting())).values().stream()
                 .max(Long::compare).orElse(0L);
         return first.size() < lines.size() && 10 * alike >= 9L * first.size() ? first.size() : 0;

@@ -1,12 +1,12 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.synod.trace.Printable;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /** The text of a drafted mapping: JSON with a comment at each guess and at each thing that is left to do. */
 @NullMarked
@@ -19,7 +19,7 @@ public final class DraftText {
     private int todos;
 
     public static String quoted(Object text) {
-        return new TextNode(text.toString()).toString();
+        return new StringNode(text.toString()).toString();
     }
 
     /** Adds an entry; {@code key} is null in an array, and {@code guess} is the reason for one that is not certain. */

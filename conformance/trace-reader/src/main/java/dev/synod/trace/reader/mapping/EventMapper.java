@@ -1,10 +1,5 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.EventDetails;
 import dev.synod.trace.Fields;
 import dev.synod.trace.SentMessage;
@@ -15,8 +10,8 @@ import dev.synod.trace.Value.Operation;
 import dev.synod.trace.reader.mapping.MappingKeys.LoggedAs;
 import dev.synod.trace.reader.mapping.MappingKeys.Variable;
 import dev.synod.trace.reader.mapping.Rule.Step;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.Mismatch;
-import dev.synod.trace.reader.syntax.Nodes;
 import dev.synod.trace.reader.syntax.Pointers;
 import dev.synod.trace.reader.syntax.ValueType;
 import java.util.ArrayList;
@@ -25,6 +20,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.MissingNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Turns the lines of a log into events, as a {@link LoadedMapping} says. */
 public final class EventMapper {
@@ -223,10 +223,10 @@ public final class EventMapper {
         if (place.type() != ValueType.Any.ANY && (place.type() instanceof ValueType.Adapted || !found.isNull())) {
             Value value = steps.read(place, found, line);
             return value instanceof Value.Str text ? text.value() : value.toString();
-        } else if (found.size() == 1 && found.path("#model").isTextual()) {
-            return found.get("#model").textValue();
-        } else if (found.isTextual() || found.isIntegralNumber()) {
-            return found.asText();
+        } else if (found.size() == 1 && found.path("#model").isString()) {
+            return found.get("#model").stringValue(null);
+        } else if (found.isString() || found.isIntegralNumber()) {
+            return JsonTrees.text(found);
         }
         throw error(line, place, found.toString(), "a string or an integer as node");
     }
@@ -238,12 +238,12 @@ public final class EventMapper {
             return null;
         }
         boolean alone = mapping.keys().actionRest.isEmpty();
-        if (alone && first.isTextual()) {
-            return first.textValue();
+        if (alone && first.isString()) {
+            return first.stringValue();
         }
         for (Place place : Stream.concat(Stream.of(mapping.keys().action), mapping.keys().actionRest.stream()).toList()) {
             JsonNode found = Pointers.at(json, place.at());
-            if (alone ? !found.isTextual() && !(found.isIntegralNumber() && mapping.names(found.asText()))
+            if (alone ? !found.isString() && !(found.isIntegralNumber() && mapping.names(JsonTrees.text(found)))
                     : !found.isMissingNode() && !found.isValueNode()) {
                 throw error(line, place, found.toString(), alone ? "a string as action"
                         : "a string, a number or a boolean as part of the action");
@@ -259,23 +259,24 @@ public final class EventMapper {
         if (found.isMissingNode()) {
             return null;
         }
-        found = found.isTextual() ? embedded(found) : found;
+        found = found.isString() ? embedded(found) : found;
         Map<String, Long> clock = new LinkedHashMap<>();
         List<String> nodes = mapping.keys().clockNodes;
         if (found.isArray() && nodes != null && found.size() == nodes.size()) {
             for (int i = 0; i < nodes.size(); i++) {
                 clock.put(nodes.get(i), entry(found.get(i), place, line));
             }
-        } else if (found.isArray() && !found.isEmpty() && Nodes.values(found).allMatch(pair -> pair.isArray() && pair.size() == 2)) {
+        } else if (found.isArray() && !found.isEmpty() && found.valueStream().allMatch(pair -> pair.isArray() && pair.size() == 2)) {
             for (JsonNode pair : found) {
                 // A node may be qualified, as in ["Server", 1].
                 JsonNode node = pair.get(0).isArray() ? pair.get(0).path(pair.get(0).size() - 1) : pair.get(0);
-                if ((!node.isTextual() && !node.isIntegralNumber()) || clock.put(node.asText(), entry(pair.get(1), place, line)) != null) {
+                if ((!node.isString() && !node.isIntegralNumber())
+                        || clock.put(JsonTrees.text(node), entry(pair.get(1), place, line)) != null) {
                     throw error(line, place, pair.toString(), "one pair [node, count] for each node of a vector clock");
                 }
             }
         } else if (found.isObject()) {
-            Nodes.properties(found).forEach(e -> clock.put(e.getKey(), entry(e.getValue(), place, line)));
+            found.properties().forEach(e -> clock.put(e.getKey(), entry(e.getValue(), place, line)));
         } else {
             throw error(line, place, found.toString(), nodes == null ? "a vector clock, {\"node\":count,...}"
                     : "an array of " + nodes.size() + " counts, or an object, as vector clock");
@@ -286,14 +287,14 @@ public final class EventMapper {
     /** Returns the JSON in a string, whose quotes may be escaped once more; the string itself if it holds none. */
     private static JsonNode embedded(JsonNode string) {
         try {
-            return MappingText.JSON.readTree(string.textValue().replace("\\\"", "\""));
-        } catch (JsonProcessingException e) {
+            return MappingText.JSON.readTree(string.stringValue(null).replace("\\\"", "\""));
+        } catch (JacksonException e) {
             return string;
         }
     }
 
     private long entry(JsonNode logged, Place place, long line) {
-        JsonNode count = logged.isTextual() ? embedded(logged) : logged;
+        JsonNode count = logged.isString() ? embedded(logged) : logged;
         if (!count.isIntegralNumber() || !count.canConvertToLong() || count.longValue() < 0) {
             throw error(line, place, count.toString(), "a non-negative integer in a vector clock");
         }
@@ -332,12 +333,12 @@ public final class EventMapper {
         JsonNode op = json.path("op");
         JsonNode path = json.path("path");
         JsonNode args = json.path("args");
-        for (Map.Entry<String, JsonNode> e : Nodes.properties(json)) {
+        for (Map.Entry<String, JsonNode> e : json.properties()) {
             if (!List.of("op", "path", "args").contains(e.getKey())) {
                 throw new Mismatch("the key \"" + e.getKey() + "\" of an update", "op, path and args");
             }
         }
-        if (!op.isTextual() || !(path.isMissingNode() || path.isArray()) || !(args.isMissingNode() || args.isArray())) {
+        if (!op.isString() || !(path.isMissingNode() || path.isArray()) || !(args.isMissingNode() || args.isArray())) {
             throw new Mismatch(json.toString(), "an update {\"op\":...,\"path\":[...],\"args\":[...]}");
         }
         ValueType type = whole;
@@ -347,12 +348,12 @@ public final class EventMapper {
             ValueType.Part part = type.part(element);
             at.add(part.key());
             type = part.type();
-            initially = initially == null ? null : initially.path(element.asText());
+            initially = initially == null ? null : initially.path(JsonTrees.text(element));
         }
-        if (WITH_INITIAL.contains(op.textValue())) {
-            return initialised(variable, op.textValue(), args, at, type, initially);
+        if (WITH_INITIAL.contains(op.stringValue(null))) {
+            return initialised(variable, op.stringValue(null), args, at, type, initially);
         }
-        if (op.textValue().equals(SET_KEY)) {
+        if (op.stringValue(null).equals(SET_KEY)) {
             if (args.size() != 2) {
                 throw new Mismatch(args.size() + " arguments of " + SET_KEY, "two, a key and its new value");
             }
@@ -360,7 +361,7 @@ public final class EventMapper {
             at.add(part.key());
             return new Value.Update(Operation.REPLACE, at, part.type().read(args.get(1)));
         }
-        Operation operation = OPERATIONS.get(op.textValue());
+        Operation operation = OPERATIONS.get(op.stringValue(null));
         if (operation == null) {
             throw new Mismatch("the operation " + op, "one of "
                     + String.join(", ", OPERATIONS.keySet().stream().sorted().toList()) + ", " + SET_KEY + ", "
@@ -371,7 +372,7 @@ public final class EventMapper {
             return new Value.Update(operation, at, null);
         }
         if (args.size() != 1) {
-            throw new Mismatch(args.size() + " arguments of " + op.textValue(), "one");
+            throw new Mismatch(args.size() + " arguments of " + op.stringValue(null), "one");
         }
         return new Value.Update(operation, at, type.argument(operation).read(args.get(0)));
     }
@@ -393,8 +394,8 @@ public final class EventMapper {
             throw new Mismatch(args.toString(), "one argument of " + op + ", a record, where the initial value "
                     + "is one");
         }
-        ObjectNode changed = initially.deepCopy();
-        for (Map.Entry<String, JsonNode> e : Nodes.properties(args.get(0))) {
+        ObjectNode changed = (ObjectNode) initially.deepCopy();
+        for (Map.Entry<String, JsonNode> e : args.get(0).properties()) {
             if (changed.has(e.getKey())) {
                 changed.set(e.getKey(), e.getValue());
             }

@@ -1,7 +1,5 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.EventDetails;
 import dev.synod.trace.TraceEvent;
 import java.util.ArrayList;
@@ -12,6 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * Finds the fields that had no part in the validation of their line, for each kind of line. Such a field is ignored, or is read only by

@@ -1,8 +1,5 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
@@ -11,13 +8,11 @@ import dev.synod.trace.reader.mapping.MappingKeys.LoggedAs;
 import dev.synod.trace.reader.mapping.MappingKeys.Places;
 import dev.synod.trace.reader.mapping.MappingKeys.Variable;
 import dev.synod.trace.reader.syntax.InputLimits;
-import dev.synod.trace.reader.syntax.Nodes;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.Pointers;
 import dev.synod.trace.reader.syntax.ValueType;
 import dev.synod.trace.reader.syntax.WholeFile;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -33,6 +28,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** A mapping that is loaded: says which rule and places apply to a line, and what the header of its trace is. */
 @NullMarked
@@ -69,12 +67,10 @@ public final class LoadedMapping {
             MappingKeys keys = new MappingKeys(new MappingText(name));
             keys.read(keys.text.parse(WholeFile.bytes(new ByteArrayInputStream(bytes), name, null)));
             return new LoadedMapping(keys);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             int line = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNr());
             throw new TraceFormatException(name, line, 0, InputLimits.problem(e),
                     "a mapping, {\"format\":\"" + MappingKeys.FORMAT + "\",...}", "Correct the file");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
@@ -83,11 +79,11 @@ public final class LoadedMapping {
         MappingKeys keys = new MappingKeys(new MappingText(name));
         keys.states = true;
         for (String variable : variables) {
-            JsonPointer at = Nodes.below(JsonPointer.empty(), variable);
+            JsonPointer at = JsonPointer.empty().appendProperty(variable);
             keys.variables.add(new Variable(variable, Places.everywhere(new Place(at, null, ValueType.Any.ANY, false)),
                     ValueType.Any.ANY, LoggedAs.VALUE, null));
         }
-        keys.ignore = ignored.stream().map(key -> Nodes.below(JsonPointer.empty(), key)).toList();
+        keys.ignore = ignored.stream().map(key -> JsonPointer.empty().appendProperty(key)).toList();
         return new LoadedMapping(keys);
     }
 
@@ -427,7 +423,7 @@ public final class LoadedMapping {
     }
 
     private static String text(JsonNode node) {
-        return node.isValueNode() ? node.asText() : node.toString();
+        return node.isValueNode() ? JsonTrees.text(node) : node.toString();
     }
 
     /** Returns why a log without the line that ends it has none. */

@@ -1,6 +1,5 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.reader.syntax.ValueType;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * Says where a record of a log has the messages that its step sends: an element of a mapping's key {@code sent}.

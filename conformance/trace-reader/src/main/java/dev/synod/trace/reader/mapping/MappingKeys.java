@@ -1,16 +1,11 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.synod.trace.HeaderOptions;
 import dev.synod.trace.TraceNetwork;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.syntax.HeaderParser;
 import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.LogSyntax;
-import dev.synod.trace.reader.syntax.Nodes;
 import dev.synod.trace.reader.syntax.ValueType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,6 +20,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /** The content of a mapping, key by key. {@code conformance/docs/mappings.md} describes the keys. */
 @NullMarked
@@ -127,9 +126,9 @@ public final class MappingKeys {
         syntax = SyntaxKeys.syntax(root, text);
         states = syntax.log().equals("itf");
         if (syntax.log().equals("shiviz")) {
-            ((ObjectNode) root).putIfAbsent("node", new TextNode("/host"));
-            ((ObjectNode) root).putIfAbsent("clock", new TextNode("/clock"));
-            ((ObjectNode) root).putIfAbsent("order", new TextNode("clock"));
+            ((ObjectNode) root).putIfAbsent("node", new StringNode("/host"));
+            ((ObjectNode) root).putIfAbsent("clock", new StringNode("/clock"));
+            ((ObjectNode) root).putIfAbsent("order", new StringNode("clock"));
         }
         spec = text.text(root, "", "spec", "");
         nullConstant = name(root, "null");
@@ -380,7 +379,7 @@ public final class MappingKeys {
         if (states && (skipsOthers || !namedRules.isEmpty())) {
             throw text.error("/action/others", "actions skipped in a log of states (\"log\":\"itf\")", "none", "Remove it: "
                     + "the state after an action that is left out would not follow from the one before");
-        } else if (skipsOthers && !"skip".equals(json.get("others").textValue())) {
+        } else if (skipsOthers && !"skip".equals(json.get("others").stringValue(null))) {
             throw text.wrong("/action/others", json.get("others"), "\"skip\"");
         } else if (skipsOthers && actionNames.isEmpty() && namedRules.isEmpty()) {
             throw text.error("/action/others", "all actions skipped that \"names\" does not have, and no \"names\"",
@@ -390,8 +389,8 @@ public final class MappingKeys {
 
     private void actionName(String logged, JsonNode json) {
         String here = "/action/names/" + logged;
-        if (json.isTextual()) {
-            actionNames.put(logged, json.textValue());
+        if (json.isString()) {
+            actionNames.put(logged, json.stringValue());
         } else if (json.isNull() || json.isArray()) {
             ObjectNode rule = JsonTrees.NODES.objectNode().set("steps", json.isNull() ? JsonTrees.NODES.arrayNode() : json);
             namedRules.put(logged, new Rule(new Condition(record -> true, List.of(), '"' + logged + "\" (no step)"),
@@ -404,7 +403,7 @@ public final class MappingKeys {
     private void variables(JsonNode json) {
         for (Map.Entry<String, JsonNode> e : text.entries(json, "/variables", "an object that maps variables to pointers")) {
             String here = "/variables/" + e.getKey();
-            JsonNode v = e.getValue().isTextual() ? JsonTrees.NODES.objectNode().set("at", e.getValue()) : e.getValue();
+            JsonNode v = e.getValue().isString() ? JsonTrees.NODES.objectNode().set("at", e.getValue()) : e.getValue();
             text.object(v, here, "at", "actions", "as", "type", "initially", "values", "partial");
             LoggedAs loggedAs = switch (text.text(v, here, "as", "value")) {
                 case "value" -> LoggedAs.VALUE;
@@ -414,8 +413,8 @@ public final class MappingKeys {
             };
             ValueType type = text.type(v, here, ValueType.Any.ANY);
             Places places = v.has("actions") ? byAction(v, here, (place, at) -> changed(place, at, type))
-                    : Places.everywhere(new Place(states && !v.has("at") ? Nodes.below(JsonPointer.empty(), e.getKey())
-                            : text.pointer(v.path("at"), e.getValue().isTextual() ? here : here + "/at"), null, type, !states));
+                    : Places.everywhere(new Place(states && !v.has("at") ? JsonPointer.empty().appendProperty(e.getKey())
+                            : text.pointer(v.path("at"), e.getValue().isString() ? here : here + "/at"), null, type, !states));
             if (v.has("initially") && loggedAs != LoggedAs.UPDATES) {
                 unusedInitially.add(e.getKey());
             }
@@ -455,7 +454,7 @@ public final class MappingKeys {
                     + "\"actions\": {\"Action\": \"/pointer\", \"*\": \"/pointer\"}", "Give one of them");
         }
         Map<String, Place> places = new LinkedHashMap<>();
-        for (Map.Entry<String, JsonNode> e : Nodes.properties(actions)) {
+        for (Map.Entry<String, JsonNode> e : actions.properties()) {
             places.put(e.getKey(), place.apply(e.getValue(), here + "/actions/" + e.getKey()));
         }
         return new Places(places);

@@ -1,22 +1,11 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.syntax.InputLimits;
 import dev.synod.trace.reader.syntax.Mismatch;
 import dev.synod.trace.reader.syntax.NamedGroups;
-import dev.synod.trace.reader.syntax.Nodes;
 import dev.synod.trace.reader.syntax.ValueType;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,12 +18,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonParser;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.core.JsonToken;
+import synod.shaded.jackson.core.StreamReadFeature;
+import synod.shaded.jackson.core.json.JsonFactory;
+import synod.shaded.jackson.core.json.JsonReadFeature;
+import synod.shaded.jackson.databind.DeserializationFeature;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.json.JsonMapper;
 
 /** The JSON of a mapping: reads its basic parts, and reports an error with its line. Places in it are JSON pointers. */
 @NullMarked
 public final class MappingText {
     /** Strict JSON, within the limits of a trace. */
-    static final JsonMapper JSON = JsonMapper.builder(InputLimits.json(JsonFactory.builder()))
+    static final JsonMapper JSON = JsonMapper.builder(InputLimits.json(JsonFactory.builderWithJackson2Defaults()))
+            .configureForJackson2()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION)
@@ -59,12 +58,12 @@ public final class MappingText {
     }
 
     /** Parses the text, which may have comments and trailing commas. */
-    JsonNode parse(byte[] text) throws IOException {
+    JsonNode parse(byte[] text) {
         var reader = JSON.reader().withFeatures(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_TRAILING_COMMA);
         JsonNode root = reader.readTree(text);
         try (JsonParser parser = reader.createParser(text)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                lines.putIfAbsent(parser.getParsingContext().pathAsPointer().toString(), parser.currentTokenLocation().getLineNr());
+                lines.putIfAbsent(parser.streamReadContext().pathAsPointer().toString(), parser.currentTokenLocation().getLineNr());
             }
         }
         return root;
@@ -78,9 +77,9 @@ public final class MappingText {
     }
 
     JsonPointer unusedPointer(JsonNode json, String here) {
-        if (json.isTextual()) {
+        if (json.isString()) {
             try {
-                return JsonPointer.compile(json.textValue());
+                return JsonPointer.compile(json.stringValue());
             } catch (IllegalArgumentException e) {
                 // Reported below.
             }
@@ -93,7 +92,7 @@ public final class MappingText {
         if (!json.isObject()) {
             throw wrong(here, json, "an object with " + String.join(", ", known));
         }
-        for (Map.Entry<String, JsonNode> e : Nodes.properties(json)) {
+        for (Map.Entry<String, JsonNode> e : json.properties()) {
             if (!Arrays.asList(known).contains(e.getKey())) {
                 throw error(here + "/" + e.getKey(), "the key \"" + e.getKey() + '"', "one of " + String.join(", ", known),
                         "Correct the key");
@@ -106,7 +105,7 @@ public final class MappingText {
         if (!json.isMissingNode() && !json.isObject()) {
             throw wrong(here, json, expected);
         }
-        return Nodes.properties(json);
+        return json.properties();
     }
 
     String text(JsonNode json, String here, String key, @Nullable String unless) {
@@ -114,10 +113,10 @@ public final class MappingText {
         if (found.isMissingNode() && unless != null) {
             return unless;
         }
-        if (!found.isTextual()) {
+        if (!found.isString()) {
             throw wrong(here + "/" + key, found, "a string as " + key);
         }
-        return found.textValue();
+        return found.stringValue();
     }
 
     /** Reads one of some words; the first is the default. */
@@ -147,10 +146,10 @@ public final class MappingText {
 
     List<String> strings(JsonNode json, String key) {
         return each(json.path(key), "/" + key, (element, here) -> {
-            if (!element.isTextual()) {
+            if (!element.isString()) {
                 throw wrong("/" + key, element, "a string");
             }
-            return element.textValue();
+            return element.stringValue();
         });
     }
 
@@ -190,7 +189,7 @@ public final class MappingText {
 
     /** Reads a field: a pointer, or an object that may also have the further keys. */
     Place place(JsonNode json, String here, ValueType untyped, String... further) {
-        if (json.isTextual()) {
+        if (json.isString()) {
             return new Place(pointer(json, here), null, untyped, false);
         }
         object(json, here, Stream.concat(Stream.of("at", "is", "type", "optional", "values", "partial"), Arrays.stream(further))

@@ -1,7 +1,5 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.syntax.Pointers;
@@ -14,6 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Records which parts of a mapping the events of a run have used, and reports the others. Each log of a run has its own record. */
 @NullMarked

@@ -1,16 +1,15 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.reader.syntax.LogSyntax;
 import dev.synod.trace.reader.syntax.Mismatch;
 import dev.synod.trace.reader.syntax.NamedGroups;
-import dev.synod.trace.reader.syntax.Nodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * Recognises a line that a pattern was written for and does not match, because one of its values is unusual. That is how the faulty
@@ -33,7 +32,7 @@ final class NearMatches {
      */
     NearMatches(NamedGroups pattern, JsonPointer at, List<JsonPointer> kinds) {
         this.at = at;
-        List<String> keys = pattern.names().stream().filter(name -> kinds.contains(Nodes.below(at, name))).toList();
+        List<String> keys = pattern.names().stream().filter(name -> kinds.contains(at.appendProperty(name))).toList();
         try {
             for (int i = keys.size() - 1; i >= 0; i--) {
                 patterns.add(pattern.loosened(keys.get(i), name -> false));

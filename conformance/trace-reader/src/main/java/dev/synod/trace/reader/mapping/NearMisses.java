@@ -1,7 +1,5 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.reader.syntax.Pointers;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -12,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Remembers the keys that lines have where a pointer finds nothing, to tell a misspelt pointer from a field that a log does not need. */
 @NullMarked
@@ -37,7 +37,7 @@ final class NearMisses {
         }
         Set<String> keys = keysBeside.computeIfAbsent(at, _ -> new LinkedHashSet<>());
         if (keys.size() < MOST_KEYS) {
-            Pointers.at(line, at.head()).fieldNames().forEachRemaining(keys::add);
+            Pointers.at(line, at.head()).propertyNames().forEach(keys::add);
         }
     }
 

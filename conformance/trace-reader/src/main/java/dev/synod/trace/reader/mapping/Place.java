@@ -1,12 +1,12 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.synod.trace.reader.syntax.Pointers;
 import dev.synod.trace.reader.syntax.ValueType;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.MissingNode;
 
 /** Where something stands in a record: at a pointer, or else it is the same fixed value in all records. */
 @NullMarked

@@ -1,9 +1,6 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.SimilarNames;
-import dev.synod.trace.reader.syntax.Nodes;
 import dev.synod.trace.reader.syntax.Pointers;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -17,6 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * Finds the pointers of a mapping that may match nothing, because they are optional or have a wildcard, and are probably misspelt.
@@ -124,7 +123,7 @@ final class PointerWatch {
         }
         Pointers.deadEnds(line, at, (element, field) -> {
             state.inIgnoredObject |= mapping.ignored().stream().anyMatch(ignored -> starred(at).startsWith(starred(ignored) + "/"));
-            element.fieldNames().forEachRemaining(name -> state.similarInElement = areSimilar(field, name) ? name : state.similarInElement);
+            element.propertyNames().forEach(name -> state.similarInElement = areSimilar(field, name) ? name : state.similarInElement);
         });
     }
 
@@ -143,8 +142,8 @@ final class PointerWatch {
         } else if (!here.matches() && !found.contains(here) && areSimilar(name, here.last().getMatchingProperty())) {
             return here;
         }
-        for (Map.Entry<String, JsonNode> field : Nodes.properties(node)) {
-            JsonPointer below = similar(name, Nodes.below(here, field.getKey()), field.getValue());
+        for (Map.Entry<String, JsonNode> field : node.properties()) {
+            JsonPointer below = similar(name, here.appendProperty(field.getKey()), field.getValue());
             if (below != null) {
                 return below;
             }

@@ -1,8 +1,5 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.synod.trace.reader.syntax.Nodes;
 import dev.synod.trace.reader.syntax.Pointers;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,6 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** The places that a mapping reads or ignores in a record, as a tree. */
 @NullMarked
@@ -44,7 +43,7 @@ final class ReadPlaces {
         } else if (node.isValueNode()) {
             return JsonPointer.empty();
         }
-        for (Map.Entry<String, JsonNode> e : Nodes.properties(node)) {
+        for (Map.Entry<String, JsonNode> e : node.properties()) {
             JsonPointer unused = unused(e.getKey(), e.getValue());
             if (unused != null) {
                 return unused;
@@ -55,7 +54,7 @@ final class ReadPlaces {
             ReadPlaces ofElement = ofElement(node, i, selected);
             JsonPointer rest = ofElement.below.isEmpty() && !ofElement.read ? JsonPointer.empty() : ofElement.unused(node.get(i));
             if (rest != null) {
-                return Nodes.below(JsonPointer.empty(), Integer.toString(i)).append(rest);
+                return JsonPointer.empty().appendProperty(Integer.toString(i)).append(rest);
             }
         }
         return null;
@@ -69,7 +68,7 @@ final class ReadPlaces {
             unused.accept(here);
             return;
         }
-        for (Map.Entry<String, JsonNode> e : Nodes.properties(node)) {
+        for (Map.Entry<String, JsonNode> e : node.properties()) {
             ReadPlaces next = below.getOrDefault(e.getKey(), NONE);
             if (!next.read) {
                 next.eachUnused(e.getValue(), here.isEmpty() ? segment(e.getKey()) : here + segment(e.getKey()), unused);
@@ -87,7 +86,7 @@ final class ReadPlaces {
     private String segment(String key) {
         String segment = segments.get(key);
         if (segment == null) {
-            segment = Nodes.below(JsonPointer.empty(), key).toString();
+            segment = JsonPointer.empty().appendProperty(key).toString();
             if (segments.size() < MOST_SEGMENTS) {
                 segments.put(key, segment);
             }
@@ -116,6 +115,6 @@ final class ReadPlaces {
     private @Nullable JsonPointer unused(String key, JsonNode node) {
         ReadPlaces next = below.get(key);
         JsonPointer rest = next == null ? JsonPointer.empty() : next.unused(node);
-        return rest == null ? null : Nodes.below(JsonPointer.empty(), key).append(rest);
+        return rest == null ? null : JsonPointer.empty().appendProperty(key).append(rest);
     }
 }

@@ -1,10 +1,6 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import dev.synod.trace.reader.syntax.Nodes;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.ValueType;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -13,6 +9,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.BooleanNode;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /** Reads the conditions, rules and checks of a mapping. */
 @NullMarked
@@ -30,8 +30,8 @@ final class RuleKeys {
     Condition condition(JsonNode json, String here) {
         if (json.isArray() && !json.isEmpty()) {
             return Condition.all(text.each(json, here, this::condition));
-        } else if (json.isObject() && !json.isEmpty() && json.fieldNames().next().startsWith("/")) {
-            return Condition.all(Nodes.properties(json).stream().map(e -> Condition.oneOf(text.pointer(new TextNode(e.getKey()), here),
+        } else if (json.isObject() && !json.isEmpty() && json.propertyNames().iterator().next().startsWith("/")) {
+            return Condition.all(json.properties().stream().map(e -> Condition.oneOf(text.pointer(new StringNode(e.getKey()), here),
                     e.getValue().isArray() ? values(e.getValue(), here) : List.of(e.getValue()))).toList());
         } else if (json.size() == 1 && json.has("not")) {
             return condition(json.get("not"), here + "/not").negated();
@@ -85,8 +85,8 @@ final class RuleKeys {
 
     /** Reads a step; one that may be repeated is as many optional steps. */
     private List<Rule.Step> steps(JsonNode json, String here, Condition when) {
-        if (json.isTextual()) {
-            return List.of(new Rule.Step(when, json.textValue(), false, null, Rule.Expressions.NONE, false, false, false, here));
+        if (json.isString()) {
+            return List.of(new Rule.Step(when, json.stringValue(), false, null, Rule.Expressions.NONE, false, false, false, here));
         }
         text.object(json, here, "when", "action", "stutter", "arguments", "checks", "let", "sent", "others", "optional", "ifEnabled",
                 "upTo");
@@ -136,10 +136,10 @@ final class RuleKeys {
     }
 
     private Rule.Check check(JsonNode json, String here) {
-        text.checks.putIfAbsent((json.isTextual() ? json : json.path("expr")).asText(), here);
+        text.checks.putIfAbsent(JsonTrees.text(json.isString() ? json : json.path("expr")), here);
         Place truth = new Place(null, BooleanNode.TRUE, ValueType.Any.ANY, false);
-        if (json.isTextual()) {
-            return Rule.Check.of(Condition.ALWAYS, json.textValue(), truth, false);
+        if (json.isString()) {
+            return Rule.Check.of(Condition.ALWAYS, json.stringValue(), truth, false);
         }
         boolean valued = json.has("at") || json.has("is");
         if (!valued) {

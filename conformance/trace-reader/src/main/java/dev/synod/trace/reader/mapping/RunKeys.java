@@ -1,7 +1,6 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.Pointers;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +9,8 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * How a file is split into runs, apart from a delimiter, which belongs to its syntax.
@@ -31,7 +32,7 @@ public record RunKeys(@Nullable Condition start, @Nullable Condition first, @Nul
 
     static RunKeys of(JsonNode root, MappingText text, RuleKeys rules) {
         JsonNode json = root.get("runs");
-        if ("end".equals(json.textValue()) && root.has("end")) {
+        if ("end".equals(json.stringValue(null)) && root.has("end")) {
             return NONE;
         } else if (!json.isObject() || json.isEmpty()) {
             throw text.wrong("/runs", json, "\"end\" beside the key \"end\", or an object with start, first, last, delimiter or by");
@@ -40,7 +41,7 @@ public record RunKeys(@Nullable Condition start, @Nullable Condition first, @Nul
         Earlier earlier = Earlier.valueOf(text.oneOf(json, "/runs", "earlier", "none", "skip", "check").toUpperCase(Locale.ROOT));
         if (earlier != Earlier.NONE && !json.has("first") && !json.has("start")) {
             throw text.error("/runs/earlier", "\"earlier\" without \"first\" or \"start\"", "one of them", "Say which line begins a run");
-        } else if (earlier == Earlier.CHECK && root.path("start").asText().equals("mid-run")) {
+        } else if (earlier == Earlier.CHECK && JsonTrees.text(root.path("start")).equals("mid-run")) {
             throw text.error("/runs/earlier", "\"check\" beside \"start\":\"mid-run\"", "one way to find the first state", "Remove one");
         }
         JsonNode by = json.path("by");
@@ -76,7 +77,7 @@ public record RunKeys(@Nullable Condition start, @Nullable Condition first, @Nul
             if (part.isMissingNode() || part.isNull()) {
                 return null;
             }
-            id[i] = part.isValueNode() ? part.asText() : part.toString();
+            id[i] = part.isValueNode() ? JsonTrees.text(part) : part.toString();
         }
         return id.length == 0 ? null : List.of(id);
     }

@@ -1,6 +1,5 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.syntax.Mismatch;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Recognises the lines that describe the start of a run: they satisfy {@code setup}, and their node has taken no step yet. */
 @NullMarked

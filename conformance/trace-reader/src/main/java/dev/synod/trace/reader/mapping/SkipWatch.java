@@ -1,8 +1,5 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.synod.files.Excerpt;
 import dev.synod.trace.SimilarNames;
 import dev.synod.trace.TraceEvent;
@@ -25,6 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.MissingNode;
 
 /**
  * Counts the lines that a mapping skips, and finds the first that may be a step. No event would show a step that was skipped if a
@@ -187,8 +187,8 @@ public final class SkipWatch {
             }
         }
         if (!skipped.meant()) {
-            embeddedPatterns().stream().filter(near -> Pointers.at(json, near.at()).isTextual())
-                    .forEach(near -> nearly(near.records(Pointers.at(json, near.at()).textValue(), json), line));
+            embeddedPatterns().stream().filter(near -> Pointers.at(json, near.at()).isString())
+                    .forEach(near -> nearly(near.records(Pointers.at(json, near.at()).stringValue(null), json), line));
         }
         if (step != null) {
             return;

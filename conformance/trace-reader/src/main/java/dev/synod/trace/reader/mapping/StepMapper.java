@@ -1,6 +1,5 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.files.Excerpt;
 import dev.synod.trace.EventDetails;
 import dev.synod.trace.SentMessage;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Reads the arguments and the logged expressions of a step from a record. */
 @NullMarked

@@ -1,9 +1,6 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.TextNode;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.LogSyntax;
 import dev.synod.trace.reader.syntax.NamedGroups;
 import java.nio.charset.Charset;
@@ -17,6 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.NullNode;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /** Reads the keys of a mapping that describe the syntax of the log and of its times. */
 @NullMarked
@@ -41,10 +42,10 @@ final class SyntaxKeys {
         if (pattern != null && pattern.names().isEmpty()) {
             throw text.wrong("/pattern", root.get("pattern"), "a regular expression with named groups, such as (?<event>\\w+)");
         }
-        NamedGroups prefix = root.path("prefix").isTextual() ? text.pattern(root, "", "prefix") : null;
+        NamedGroups prefix = root.path("prefix").isString() ? text.pattern(root, "", "prefix") : null;
         List<LogSyntax.Embedded> embedded = new ArrayList<>();
         for (Map.Entry<String, JsonNode> e : text.entries(root.path("parse"), "/parse", "an object that maps pointers to syntaxes")) {
-            JsonPointer at = text.unusedPointer(e.getKey().isEmpty() ? NullNode.getInstance() : new TextNode(e.getKey()), "/parse");
+            JsonPointer at = text.unusedPointer(e.getKey().isEmpty() ? NullNode.getInstance() : new StringNode(e.getKey()), "/parse");
             if (e.getValue().isObject()) {
                 text.object(e.getValue(), "/parse", "pattern");
                 embedded.add(new LogSyntax.Embedded(at, "regex", text.pattern(e.getValue(), "/parse", "pattern")));
@@ -61,7 +62,7 @@ final class SyntaxKeys {
     }
 
     private static JsonPointer records(JsonNode json, MappingText text) {
-        String pointer = json.asText();
+        String pointer = JsonTrees.text(json);
         if (!pointer.endsWith("/*") || pointer.startsWith("/*")) {
             throw text.wrong("/records", json, "a pointer from a key to all elements of an array, such as \"/events/*\"");
         }
@@ -83,7 +84,7 @@ final class SyntaxKeys {
     }
 
     static Timestamps time(JsonNode json, MappingText text) {
-        if (json.isTextual()) {
+        if (json.isString()) {
             JsonPointer at = text.pointer(json, "/time");
             return new Timestamps(at, at, 0, null, 0, Timestamps.Needs.NOTHING);
         }
@@ -101,7 +102,7 @@ final class SyntaxKeys {
             throw text.wrong("/time/format", json.get("format"), "a pattern of java.time, such as \"MMM d HH:mm:ss\"");
         }
         JsonNode skew = json.path("skew");
-        Matcher duration = DURATION.matcher(skew.asText());
+        Matcher duration = DURATION.matcher(JsonTrees.text(skew));
         if (duration.matches()) {
             return new Timestamps(start, end, nanos, format, Long.parseLong(duration.group(1))
                     * Timestamps.UNITS.getOrDefault(duration.group(2), 0L), nanos > 0 ? Timestamps.Needs.NOTHING : Timestamps.Needs.TEXT);

@@ -1,8 +1,7 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.EventDetails;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.Mismatch;
 import dev.synod.trace.reader.syntax.Pointers;
 import java.math.BigDecimal;
@@ -22,6 +21,8 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * Where the time of an event stands, and how it is written. Times are nanoseconds, except for integers without a unit.
@@ -65,7 +66,7 @@ public record Timestamps(JsonPointer start, JsonPointer end, long nanos, @Nullab
         if (format == null && Condition.number(field) != null) {
             return Period.NONE;
         }
-        TemporalAccessor fields = fields(field.asText());
+        TemporalAccessor fields = fields(JsonTrees.text(field));
         if (fields.query(TemporalQueries.localDate()) != null) {
             return Period.NONE;
         }
@@ -97,7 +98,7 @@ public record Timestamps(JsonPointer start, JsonPointer end, long nanos, @Nullab
         }
         try {
             if (number == null) {
-                return parsed(field.asText());
+                return parsed(JsonTrees.text(field));
             }
             BigDecimal scaled = number.multiply(BigDecimal.valueOf(Math.max(1, nanos)));
             return scaled.abs().compareTo(BigDecimal.ONE) < 0 ? 0 : scaled.setScale(0, RoundingMode.FLOOR).longValueExact();

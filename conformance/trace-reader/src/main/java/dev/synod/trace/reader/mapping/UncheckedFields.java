@@ -1,9 +1,7 @@
 package dev.synod.trace.reader.mapping;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.LogSample;
-import dev.synod.trace.reader.syntax.Nodes;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -12,6 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Collects the fields that a draft does not check, in all lines or in those of some actions. */
 @NullMarked
@@ -30,7 +30,7 @@ public final class UncheckedFields {
     public void add(JsonNode line, Set<JsonPointer> checked) {
         checkedSomewhere.addAll(checked);
         String kind = action == null || line.at(action).isMissingNode() ? "lines without an action"
-                : DraftText.quoted(line.at(action).asText());
+                : DraftText.quoted(JsonTrees.text(line.at(action)));
         add(JsonPointer.empty(), line, checked, kind);
     }
 
@@ -39,10 +39,10 @@ public final class UncheckedFields {
             return;
         }
         if (at.matches() || LogSample.isGroup(value)) {
-            Nodes.properties(value).forEach(field -> add(Nodes.below(at, field.getKey()), field.getValue(), checked, kind));
+            value.properties().forEach(field -> add(at.appendProperty(field.getKey()), field.getValue(), checked, kind));
         } else if (value.isArray() && checked.stream().anyMatch(field -> at.equals(field.head()))) {
             for (int i = 0; i < value.size(); i++) {
-                add(Nodes.below(at, Integer.toString(i)), value.get(i), checked, kind);
+                add(at.appendProperty(Integer.toString(i)), value.get(i), checked, kind);
             }
         } else if (!value.isObject() || !value.isEmpty()) {
             unchecked.computeIfAbsent(at, none -> new LinkedHashSet<>()).add(kind);

@@ -1,6 +1,5 @@
 package dev.synod.trace.reader.merging;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.mapping.EventMapper;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** The vector clocks of the lines of one log that are no events. What such a line counts has happened, and other nodes may know of it. */
 @NullMarked

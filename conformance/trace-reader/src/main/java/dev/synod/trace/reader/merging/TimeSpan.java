@@ -1,6 +1,5 @@
 package dev.synod.trace.reader.merging;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.EventDetails;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -15,6 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * The parts of the day, or of the year, in which a log has times without a date or a year. A run that has only very early and very

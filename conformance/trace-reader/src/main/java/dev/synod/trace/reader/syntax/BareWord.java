@@ -1,16 +1,16 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigInteger;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.BooleanNode;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /** A value of a text log that is not in quotes. Without a type it is an integer or a truth value if it looks like one. */
 @NullMarked
-public final class BareWord extends TextNode {
+public final class BareWord extends StringNode {
     private static final long serialVersionUID = 1L;
     private static final Pattern INTEGER = Pattern.compile("0|-?[1-9]\\d{0," + (InputLimits.DIGITS - 1) + "}");
 
@@ -34,8 +34,8 @@ public final class BareWord extends TextNode {
 
     /** Returns the JSON value that the word looks like. */
     JsonNode guessed() {
-        String text = textValue();
+        String text = stringValue(null);
         return INTEGER.matcher(text).matches() ? JsonTrees.integer(new BigInteger(text))
-                : text.equals("true") || text.equals("false") ? BooleanNode.valueOf(text.equals("true")) : new TextNode(text);
+                : text.equals("true") || text.equals("false") ? BooleanNode.valueOf(text.equals("true")) : new StringNode(text);
     }
 }

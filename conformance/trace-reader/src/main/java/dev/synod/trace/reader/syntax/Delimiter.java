@@ -1,13 +1,12 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /** A line of text between two runs. Its text is the name of the next run, or empty. */
 @NullMarked
-public final class Delimiter extends TextNode {
+public final class Delimiter extends StringNode {
     private static final long serialVersionUID = 1L;
 
     /** The text of the line that the pattern does not match. */
@@ -25,7 +24,7 @@ public final class Delimiter extends TextNode {
             // Otherwise an invisible space would join two runs.
             match = pattern.find(line.stripTrailing(), 0);
         }
-        return match == null ? null : new Delimiter(Nodes.values(match.fields()).map(JsonNode::asText).findFirst().orElse(""),
+        return match == null ? null : new Delimiter(match.fields().valueStream().map(JsonTrees::text).findFirst().orElse(""),
                 line.substring(0, match.start()) + line.substring(match.end()));
     }
 }

@@ -1,9 +1,5 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.Printable;
 import java.math.BigInteger;
 import java.util.HashSet;
@@ -13,6 +9,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * Parses the extensible data notation (EDN) into JSON. It also takes what Clojure prints beyond EDN: ratios, {@code ##Inf}, hexadecimal
@@ -105,7 +105,7 @@ final class EdnParser {
         if (tag.matches("#(-?Inf|NaN)")) {
             return NODES.numberNode(Double.parseDouble(tag.substring(1).replace("Inf", "Infinity")));
         } else if (tag.startsWith("'")) {
-            return NODES.textNode("#" + tag);
+            return NODES.stringNode("#" + tag);
         } else if (tag.startsWith(":") && skip('{')) {
             return map(tag.substring(1) + "/");
         } else if (tag.isEmpty() || !Character.isLetter(tag.charAt(0))) {
@@ -131,16 +131,16 @@ final class EdnParser {
             boolean keyword = peek() == ':';
             JsonNode key = value();
             if (keyword && !namespace.isEmpty()) {
-                String name = key.asText();
-                key = NODES.textNode(name.startsWith("_/") ? name.substring(2) : name.contains("/") ? name : namespace + name);
+                String name = JsonTrees.text(key);
+                key = NODES.stringNode(name.startsWith("_/") ? name.substring(2) : name.contains("/") ? name : namespace + name);
             }
             if (!keys.add(List.of(keyword, key))) {
                 throw unexpected("the key " + key + " is repeated");
             }
             JsonNode value = value();
             pairs.addArray().add(key).add(value);
-            if (key.isTextual()) {
-                record.set(key.textValue(), value);
+            if (key.isString()) {
+                record.set(key.stringValue(), value);
             }
         }
         return record.size() == pairs.size() ? record : JsonTrees.tagged("#map", pairs);
@@ -152,7 +152,7 @@ final class EdnParser {
         while (at < text.length()) {
             char c = text.charAt(at++);
             if (c == '"') {
-                return NODES.textNode(string.toString());
+                return NODES.stringNode(string.toString());
             } else if (c != '\\' || at == text.length()) {
                 string.append(c);
             } else if (unescape) {
@@ -180,11 +180,11 @@ final class EdnParser {
     private JsonNode character() throws Mismatch {
         String name = at < text.length() ? text.charAt(at++) + word() : "";
         if (name.matches("u\\p{XDigit}{4}")) {
-            return NODES.textNode(Character.toString(Integer.parseInt(name.substring(1), 16)));
+            return NODES.stringNode(Character.toString(Integer.parseInt(name.substring(1), 16)));
         } else if (name.length() != 1 && !CHARACTERS.containsKey(name)) {
             throw unexpected("\\" + name + " is not a character");
         }
-        return NODES.textNode(CHARACTERS.getOrDefault(name, name));
+        return NODES.stringNode(CHARACTERS.getOrDefault(name, name));
     }
 
     private String word() {
@@ -204,7 +204,7 @@ final class EdnParser {
             case "nil" -> NODES.nullNode();
             case "true", "false" -> NODES.booleanNode(word.equals("true"));
             case ":" -> throw unexpected("a keyword has no name");
-            default -> NODES.textNode(word.substring(word.startsWith(":") ? 1 : 0));
+            default -> NODES.stringNode(word.substring(word.startsWith(":") ? 1 : 0));
         };
     }
 

@@ -1,9 +1,9 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceFormatException;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Reads maps in the extensible data notation (EDN), one after another or in one vector or list. A keyword becomes its name. */
 @NullMarked

@@ -1,11 +1,8 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.synod.trace.TraceEnding;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -15,6 +12,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonParser;
+import synod.shaded.jackson.core.JsonToken;
 
 /** Parses a line of a trace after the header: an event, a send line or the footer. */
 @NullMarked
@@ -51,7 +50,7 @@ public final class EventParser {
         values = new ValueParser(line);
     }
 
-    public Parsed read() throws IOException {
+    public Parsed read() {
         line.expectObject("an event", "Each line is an object {\"n\":...,\"node\":...,...}");
         long n = -1;
         long of = -1;
@@ -195,7 +194,7 @@ public final class EventParser {
         }
     }
 
-    private TraceEnding.How ended() throws IOException {
+    private TraceEnding.How ended() {
         String word = line.string("ended");
         for (TraceEnding.How how : TraceEnding.How.values()) {
             if (how.word().equals(word)) {
@@ -207,7 +206,7 @@ public final class EventParser {
                 "Correct the footer, or leave it out");
     }
 
-    private TraceEnding.Failure failure() throws IOException {
+    private TraceEnding.Failure failure() {
         line.expect(JsonToken.START_OBJECT, "an object {\"node\":...,\"action\":...,\"reason\":...} as failure");
         Map<String, String> parts = new LinkedHashMap<>();
         while (json.nextToken() != JsonToken.END_OBJECT) {
@@ -223,7 +222,7 @@ public final class EventParser {
         return new TraceEnding.Failure(parts.get("node"), parts.get("action"), parts.get("reason"));
     }
 
-    private Map<String, Value> state() throws IOException {
+    private Map<String, Value> state() {
         Map<String, Value> state = values.fields("state");
         for (String variable : state.keySet()) {
             if (!loggable.contains(variable)) {
@@ -235,7 +234,7 @@ public final class EventParser {
         return state;
     }
 
-    private Map<String, Long> clock() throws IOException {
+    private Map<String, Long> clock() {
         line.expect(JsonToken.START_OBJECT, "an object {\"node\":count,...} as clock");
         Map<String, Long> clock = new LinkedHashMap<>();
         while (json.nextToken() != JsonToken.END_OBJECT) {

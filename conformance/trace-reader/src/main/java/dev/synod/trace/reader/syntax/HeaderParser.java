@@ -1,17 +1,16 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.synod.trace.HeaderOptions;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceNetwork;
 import dev.synod.trace.Value;
-import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JsonParser;
+import synod.shaded.jackson.core.JsonToken;
 
 /** Parses the first line of a trace. */
 @NullMarked
@@ -37,7 +36,7 @@ public final class HeaderParser {
         values = new ValueParser(line);
     }
 
-    public TraceHeader read() throws IOException {
+    public TraceHeader read() {
         line.expectObject("a header", "A trace begins with a line {\"format\":\"" + TraceHeader.FORMAT + "\",\"spec\":...}");
         String format = null;
         String spec = null;
@@ -118,7 +117,7 @@ public final class HeaderParser {
                 shared, hidden, optional, initial, source, sampled, new HeaderOptions(midRun, othersOpen, skew, instances), networks);
     }
 
-    private List<TraceNetwork> networks() throws IOException {
+    private List<TraceNetwork> networks() {
         Value network = values.value();
         try {
             return TraceNetwork.fromValue(network);
@@ -127,7 +126,7 @@ public final class HeaderParser {
         }
     }
 
-    private HeaderOptions.Instances instances() throws IOException {
+    private HeaderOptions.Instances instances() {
         Value found = values.value();
         Map<String, Value> keys = found instanceof Value.Rec record ? record.fields() : Map.of();
         if (Set.of("field", "constants").containsAll(keys.keySet())
@@ -141,7 +140,7 @@ public final class HeaderParser {
     }
 
     /** Reads the only value that a key may have. */
-    private boolean word(String key, String only) throws IOException {
+    private boolean word(String key, String only) {
         if (!line.string(key).equals(only)) {
             throw line.error(line.column(), "another value of " + JsonLine.quote(key), JsonLine.quote(only),
                     "Correct it, or leave the key out");

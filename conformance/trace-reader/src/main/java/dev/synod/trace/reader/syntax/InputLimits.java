@@ -1,9 +1,5 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.TSFBuilder;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.files.EncodedText;
 import dev.synod.trace.TraceFormatException;
 import java.io.IOException;
@@ -15,10 +11,15 @@ import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.StreamReadConstraints;
+import synod.shaded.jackson.core.exc.StreamConstraintsException;
+import synod.shaded.jackson.core.json.JsonFactory;
+import synod.shaded.jackson.core.json.JsonFactoryBuilder;
+import synod.shaded.jackson.databind.JsonNode;
 
 /** Enforces the limits on input, and the rules for its text. */
 @NullMarked
@@ -38,8 +39,9 @@ public final class InputLimits {
     }
 
     /** Finishes a factory of parsers that keep these limits. */
-    public static JsonFactory json(TSFBuilder<?, ?> builder) {
-        return LimitedJson.factory(builder, NESTING, DIGITS);
+    public static JsonFactory json(JsonFactoryBuilder builder) {
+        StreamReadConstraints limits = StreamReadConstraints.builder().maxNestingDepth(NESTING).maxNumberLength(DIGITS).build();
+        return builder.streamReadConstraints(limits).build();
     }
 
     /**
@@ -47,9 +49,9 @@ public final class InputLimits {
      *
      * @return a sentence's part, behind "found"
      */
-    public static String problem(JsonProcessingException e) {
-        if (!LimitedJson.isExceeded(e)) {
-            // Newer parsers see it themselves in the names of fields.
+    public static String problem(JacksonException e) {
+        if (!(e instanceof StreamConstraintsException)) {
+            // The parser sees it itself in the names of fields.
             return e.getOriginalMessage().contains("surrogate") ? "half a surrogate pair" : "no JSON (" + words(e.getOriginalMessage())
             + ")";
         }
@@ -155,17 +157,17 @@ public final class InputLimits {
 
     /** Returns whether any text in a JSON value has half a surrogate pair. */
     static boolean hasHalfPair(JsonNode json) {
-        if (json.isTextual()) {
-            return hasHalfPair(json.textValue());
+        if (json.isString()) {
+            return hasHalfPair(json.stringValue());
         }
-        for (Map.Entry<String, JsonNode> e : Nodes.properties(json)) {
+        for (Map.Entry<String, JsonNode> e : json.properties()) {
             if (hasHalfPair(e.getKey()) || hasHalfPair(e.getValue())) {
                 return true;
             }
         }
         if (json.isArray()) {
-            for (Iterator<JsonNode> all = json.elements(); all.hasNext();) {
-                if (hasHalfPair(all.next())) {
+            for (JsonNode element : json) {
+                if (hasHalfPair(element)) {
                     return true;
                 }
             }

@@ -1,13 +1,13 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.synod.trace.TraceFormatException;
 import java.util.Iterator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /** Reads a history as Jepsen logs it: the process, the type, the function and the value, separated by white space. */
 @NullMarked
@@ -39,7 +39,7 @@ public final class JepsenLines implements Records {
         String text = lines.next();
         Matcher operation = OPERATION.matcher(text);
         if (!operation.find()) {
-            return new TextNode(text);
+            return new StringNode(text);
         }
         // Only a call and a successful return have a value that matters.
         boolean valued = !operation.group(1).startsWith(":") && operation.group(2).matches(":invoke|:ok");

@@ -1,14 +1,13 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.synod.files.Excerpt;
 import dev.synod.trace.TraceFormatException;
-import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JsonParser;
+import synod.shaded.jackson.core.JsonToken;
 
 /** One line of a trace in the JSON parser: reads its strings, numbers and names, and makes errors with their position. */
 @NullMarked
@@ -25,13 +24,13 @@ public final class JsonLine {
         this.number = number;
     }
 
-    String string(String what) throws IOException {
+    String string(String what) {
         expect(JsonToken.VALUE_STRING, "a string as " + what);
-        return text(json.getText());
+        return text(json.getString());
     }
 
     /** Returns the name of the field that the parser is at. */
-    String key() throws IOException {
+    String key() {
         return text(json.currentName());
     }
 
@@ -43,8 +42,8 @@ public final class JsonLine {
         return text;
     }
 
-    long number(String what) throws IOException {
-        Long integer = json.currentToken() == JsonToken.VALUE_NUMBER_FLOAT ? JsonTrees.integral(json.getText()) : null;
+    long number(String what) {
+        Long integer = json.currentToken() == JsonToken.VALUE_NUMBER_FLOAT ? JsonTrees.integral(json.getString()) : null;
         if (integer != null && integer >= 0) {
             return integer;
         }
@@ -55,7 +54,7 @@ public final class JsonLine {
         return json.getLongValue();
     }
 
-    List<String> names(String what) throws IOException {
+    List<String> names(String what) {
         expect(JsonToken.START_ARRAY, "an array of names as " + what);
         Set<String> names = new LinkedHashSet<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
@@ -71,29 +70,29 @@ public final class JsonLine {
         return List.copyOf(names);
     }
 
-    void expectObject(String what, String remedy) throws IOException {
+    void expectObject(String what, String remedy) {
         JsonToken token = json.nextToken();
         if (token != JsonToken.START_OBJECT) {
             throw error(token == null ? 0 : column(), token == null ? "an empty line" : shown(), what, remedy);
         }
     }
 
-    void expect(JsonToken token, String what) throws IOException {
+    void expect(JsonToken token, String what) {
         if (json.currentToken() != token) {
             throw found(what);
         }
     }
 
-    TraceFormatException found(String expected) throws IOException {
+    TraceFormatException found(String expected) {
         return error(column(), shown(), expected, "Correct the line, or record the trace again");
     }
 
-    private String shown() throws IOException {
+    private String shown() {
         return switch (json.currentToken()) {
             case START_OBJECT -> "an object";
             case START_ARRAY -> "an array";
-            case VALUE_STRING -> "the string " + quote(json.getText());
-            default -> json.getText();
+            case VALUE_STRING -> "the string " + quote(json.getString());
+            default -> json.getString();
         };
     }
 

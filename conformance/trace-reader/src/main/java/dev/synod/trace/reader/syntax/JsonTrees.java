@@ -1,31 +1,32 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.DecimalNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.IdentityHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonParser;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.core.JsonToken;
+import synod.shaded.jackson.core.ObjectReadContext;
+import synod.shaded.jackson.core.exc.StreamReadException;
+import synod.shaded.jackson.core.json.JsonFactory;
+import synod.shaded.jackson.core.json.JsonReadFeature;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.DecimalNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.MissingNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Reads the JSON of a log as common libraries write it: with NaN, with integers written as 1.0, and with repeated keys. */
 @NullMarked
 public final class JsonTrees {
     public static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    private static final JsonFactory JSON = InputLimits.json(JsonFactory.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS));
+    private static final JsonFactory JSON =
+            InputLimits.json(JsonFactory.builderWithJackson2Defaults().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS));
     /** Beyond this a floating-point number may have lost digits of the integer that it stands for. */
     private static final BigDecimal EXACT = BigDecimal.valueOf(1L << 53);
 
@@ -36,7 +37,7 @@ public final class JsonTrees {
      *
      * @param repeated receives the place of each key that has two different values; the last one counts
      */
-    public static JsonNode read(byte[] text, int start, int length, Consumer<JsonPointer> repeated) throws IOException {
+    public static JsonNode read(byte[] text, int start, int length, Consumer<JsonPointer> repeated) {
         return read(text, start, length, repeated, null);
     }
 
@@ -46,33 +47,32 @@ public final class JsonTrees {
      * @param lines receives each object with the line of the text on which it starts, from 1; null if they are not needed
      */
     public static JsonNode read(byte[] text, int start, int length, Consumer<JsonPointer> repeated,
-            @Nullable IdentityHashMap<JsonNode, Integer> lines) throws IOException {
-        try (JsonParser parser = JSON.createParser(text, start, length)) {
+            @Nullable IdentityHashMap<JsonNode, Integer> lines) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), text, start, length)) {
             if (parser.nextToken() == null) {
                 return MissingNode.getInstance();
             }
             JsonNode value = value(parser, repeated, lines);
             if (parser.nextToken() != null) {
-                throw new JsonParseException(parser, "Trailing token");
+                throw new StreamReadException(parser, "Trailing token");
             }
             return value;
         }
     }
 
-    private static JsonNode value(JsonParser parser, Consumer<JsonPointer> repeated, @Nullable IdentityHashMap<JsonNode, Integer> lines)
-            throws IOException {
+    private static JsonNode value(JsonParser parser, Consumer<JsonPointer> repeated, @Nullable IdentityHashMap<JsonNode, Integer> lines) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> {
                 ObjectNode object = NODES.objectNode();
                 if (lines != null) {
                     lines.put(object, parser.currentTokenLocation().getLineNr());
                 }
-                for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+                for (String key = parser.nextName(); key != null; key = parser.nextName()) {
                     parser.nextToken();
                     JsonNode value = value(parser, repeated, lines);
                     JsonNode earlier = object.replace(whole(parser, key), value);
                     if (earlier != null && !earlier.equals(value)) {
-                        repeated.accept(parser.getParsingContext().pathAsPointer());
+                        repeated.accept(parser.streamReadContext().pathAsPointer());
                     }
                 }
                 yield object;
@@ -84,7 +84,7 @@ public final class JsonTrees {
                 }
                 yield array;
             }
-            case VALUE_STRING -> NODES.textNode(whole(parser, parser.getText()));
+            case VALUE_STRING -> NODES.stringNode(whole(parser, parser.getString()));
             case VALUE_NUMBER_INT -> parser.getNumberType() == JsonParser.NumberType.INT ? NODES.numberNode(parser.getIntValue())
                     : integer(parser.getBigIntegerValue());
             case VALUE_NUMBER_FLOAT -> fraction(parser);
@@ -93,15 +93,15 @@ public final class JsonTrees {
         };
     }
 
-    private static JsonNode fraction(JsonParser parser) throws IOException {
-        if (parser.isNaN() || !Double.isFinite(Double.parseDouble(parser.getText()))) {
-            return NODES.numberNode(Double.parseDouble(parser.getText()));
+    private static JsonNode fraction(JsonParser parser) {
+        if (parser.isNaN() || !Double.isFinite(Double.parseDouble(parser.getString()))) {
+            return NODES.numberNode(Double.parseDouble(parser.getString()));
         }
-        Long integer = integral(parser.getText());
+        Long integer = integral(parser.getString());
         try {
-            return integer != null ? integer(BigInteger.valueOf(integer)) : new DecimalNode(new BigDecimal(parser.getText()));
+            return integer != null ? integer(BigInteger.valueOf(integer)) : new DecimalNode(new BigDecimal(parser.getString()));
         } catch (NumberFormatException e) {
-            throw new JsonParseException(parser, "an exponent out of range");
+            throw new StreamReadException(parser, "an exponent out of range");
         }
     }
 
@@ -115,9 +115,9 @@ public final class JsonTrees {
         }
     }
 
-    private static String whole(JsonParser parser, String text) throws JsonParseException {
+    private static String whole(JsonParser parser, String text) {
         if (InputLimits.hasHalfPair(text)) {
-            throw new JsonParseException(parser, "half a surrogate pair");
+            throw new StreamReadException(parser, "half a surrogate pair");
         }
         return text;
     }
@@ -126,6 +126,11 @@ public final class JsonTrees {
     public static JsonNode integer(BigInteger number) {
         return number.bitLength() < Integer.SIZE ? NODES.numberNode(number.intValue())
                 : number.bitLength() < Long.SIZE ? NODES.numberNode(number.longValue()) : NODES.numberNode(number);
+    }
+
+    /** Returns a string's characters, or a number, a Boolean or null as JSON writes it; empty for all else. */
+    public static String text(JsonNode node) {
+        return node.isNull() ? "null" : node.asString("");
     }
 
     /** Returns {@code {"#set": content}} or the like. */

@@ -1,15 +1,8 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceFormatException;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -24,6 +17,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.core.exc.StreamConstraintsException;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /** Reads a log that has one record a line: JSON, logfmt, a TLA+ record, or the named groups of a regular expression. */
 @NullMarked
@@ -108,7 +107,7 @@ public final class LineRecords implements Records {
             }
             JsonNode parsed = parsed(atStart ? text : record.get(0).text());
             // Whether skipped text begins like a step may show only in its later lines.
-            return match == null && parsed != null && parsed.isTextual() ? new TextNode(text) : parsed;
+            return match == null && parsed != null && parsed.isString() ? new StringNode(text) : parsed;
         }
         int taken = syntax.pattern() != null || syntax.log().equals("logfmt") ? record.size() : linesOfRecord(text, record.size());
         for (int i = record.size() - 1; i >= taken; i--) {
@@ -275,7 +274,7 @@ public final class LineRecords implements Records {
         }
         JsonNode record = body(rest.substring(start));
         if (match != null && record instanceof ObjectNode object) {
-            for (Map.Entry<String, JsonNode> field : Nodes.properties(match.fields())) {
+            for (Map.Entry<String, JsonNode> field : match.fields().properties()) {
                 if (object.replace(field.getKey(), field.getValue()) != null) {
                     throw new Mismatch("the field " + field.getKey() + " both in the prefix and after it", "another name of the group");
                 }
@@ -315,7 +314,7 @@ public final class LineRecords implements Records {
             if (syntax.isJson() && syntax.prefixed()) {
                 requireNoTornRecord(line);
             }
-            return new TextNode(line);
+            return new StringNode(line);
         }
         String remedy = syntax.pattern() != null || syntax.prefix() != null ? SKIP_TEXT
                 : start(line, syntax) > 0 ? "If text precedes each record, add \"prefix\":true to the mapping"
@@ -327,8 +326,8 @@ public final class LineRecords implements Records {
         objectLines = syntax.records() == null ? null : new IdentityHashMap<>();
         try {
             return JsonTrees.read(text, start, length, repeated::add, objectLines);
-        } catch (JsonProcessingException e) {
-            if (LimitedJson.isExceeded(e)) {
+        } catch (JacksonException e) {
+            if (e instanceof StreamConstraintsException) {
                 throw error(0, InputLimits.problem(e), "no more than that", "Check the line, or log less in it");
             }
             cutShort = pending.isEmpty() && !lines.ended && TruncatedLine.is(text, start, length);
@@ -337,8 +336,6 @@ public final class LineRecords implements Records {
             }
             throw error(e.getLocation() == null ? 0 : e.getLocation().getColumnNr(), InputLimits.problem(e), "one JSON object per line",
                     "Check the line, or record the log again");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
@@ -351,7 +348,7 @@ public final class LineRecords implements Records {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         try {
             return syntax.isJson() ? JsonTrees.read(bytes, 0, bytes.length, place -> { }) : pairs(body, syntax, place -> { });
-        } catch (Mismatch | IOException e) {
+        } catch (Mismatch | JacksonException e) {
             return null;
         }
     }

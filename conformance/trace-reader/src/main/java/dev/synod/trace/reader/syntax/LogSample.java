@@ -1,8 +1,5 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.TraceFormatException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -20,6 +17,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** The first records of a log, in the syntax that reads most of them, and the fields that they have. */
 @NullMarked
@@ -61,7 +61,7 @@ public final class LogSample {
         int most = 0;
         for (String candidate : List.of("shiviz", "edn", "ndjson", "ndjson+", "tla", "tla+", "logfmt", "logfmt+", "tlc-binary")) {
             List<JsonNode> read = read(bytes, name, candidate.replace("+", ""), candidate.endsWith("+"), PROBED);
-            int count = (int) read.stream().filter(record -> candidate.equals("shiviz") ? record.path("clock").asText().matches(
+            int count = (int) read.stream().filter(record -> candidate.equals("shiviz") ? JsonTrees.text(record.path("clock")).matches(
                     "\\{(\\s*+\\\\?\"[^\"]*+\"\\s*+:\\s*+\\d++\\s*+,?)++}") && record.has("host") : !record.isEmpty()).count();
             // A later syntax also reads parts of the lines of an earlier one, so it must be clearly better.
             if (count > (candidate.equals(log + "+") ? most : most * 3)) {
@@ -75,7 +75,7 @@ public final class LogSample {
                 WORDS);
         // In "10:15 ann borrows count=3" the action is in the text before the pairs.
         if (log.equals("logfmt") && prefixed && best(read(bytes, name, "regex", false, PROBED).stream().map(line -> line.path("event")),
-                rating) > best(read(bytes, name, log, true, PROBED).stream().flatMap(Nodes::values), rating)) {
+                rating) > best(read(bytes, name, log, true, PROBED).stream().flatMap(JsonNode::valueStream), rating)) {
             log = "regex";
             prefixed = false;
         }
@@ -90,7 +90,7 @@ public final class LogSample {
     }
 
     private static double best(Stream<JsonNode> fields, ToDoubleFunction<String> rating) {
-        return fields.map(JsonNode::asText).distinct().mapToDouble(rating).max().orElse(0);
+        return fields.map(JsonTrees::text).distinct().mapToDouble(rating).max().orElse(0);
     }
 
     private void describe(String log, boolean prefixed, boolean hasText) {
@@ -124,9 +124,10 @@ public final class LogSample {
     }
 
     private void parseEmbeddedJson() {
-        List<LogSyntax.Embedded> embedded = records.stream().flatMap(record -> Nodes.properties(record).stream())
-                .filter(e -> e.getValue().asText().startsWith("{\"") && !e.getKey().equals("clock")).map(Map.Entry::getKey).distinct()
-                .map(key -> new LogSyntax.Embedded(Nodes.below(JsonPointer.empty(), key), "json", null)).toList();
+        List<LogSyntax.Embedded> embedded = records.stream().flatMap(record -> record.properties().stream())
+                .filter(e -> JsonTrees.text(e.getValue()).startsWith("{\"") && !e.getKey().equals("clock"))
+                .map(Map.Entry::getKey).distinct()
+                .map(key -> new LogSyntax.Embedded(JsonPointer.empty().appendProperty(key), "json", null)).toList();
         embedded.forEach(field -> (syntax.get("parse") instanceof ObjectNode parse ? parse : syntax.putObject("parse"))
                 .put(field.at().toString(), "json"));
         LogSyntax parser = new LogSyntax("ndjson", null, false, null, false, null, embedded, Set.of(), null, null, null);
@@ -145,12 +146,12 @@ public final class LogSample {
             fields.computeIfAbsent(at, pointer -> new ArrayList<>()).add(value instanceof BareWord word ? word.guessed() : value);
         }
         if (at.matches() || isGroup(value)) {
-            Nodes.properties(value).forEach(e -> collect(Nodes.below(at, e.getKey()), e.getValue()));
+            value.properties().forEach(e -> collect(at.appendProperty(e.getKey()), e.getValue()));
         }
     }
 
     public static boolean isGroup(JsonNode value) {
-        return value.isObject() && !value.isEmpty() && value.size() <= WIDEST && !value.fieldNames().next().startsWith("#");
+        return value.isObject() && !value.isEmpty() && value.size() <= WIDEST && !value.propertyNames().iterator().next().startsWith("#");
     }
 
     public List<JsonNode> values(JsonPointer field) {
@@ -159,7 +160,7 @@ public final class LogSample {
 
     /** Returns the different texts of a field that is always a string or an integer; none for any other field. */
     public Set<String> words(JsonPointer field) {
-        return values(field).stream().allMatch(value -> value.isTextual() || value.isIntegralNumber())
-                ? values(field).stream().map(JsonNode::asText).collect(Collectors.toCollection(LinkedHashSet::new)) : Set.of();
+        return values(field).stream().allMatch(value -> value.isString() || value.isIntegralNumber())
+                ? values(field).stream().map(JsonTrees::text).collect(Collectors.toCollection(LinkedHashSet::new)) : Set.of();
     }
 }

@@ -1,12 +1,5 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,6 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * How the text of a log is cut into records, as its mapping says.
@@ -62,7 +60,7 @@ public record LogSyntax(String log, @Nullable NamedGroups pattern, boolean prefi
         for (Embedded field : embedded) {
             for (JsonPointer at : Pointers.expanded(record, field.at())) {
                 JsonNode found = record.at(at);
-                JsonNode parsed = found.isTextual() ? parsed(field, found.textValue()) : null;
+                JsonNode parsed = found.isString() ? parsed(field, found.stringValue()) : null;
                 if (parsed != null) {
                     replace(record, at, parsed);
                 }
@@ -95,10 +93,8 @@ public record LogSyntax(String log, @Nullable NamedGroups pattern, boolean prefi
                 byte[] bytes = text.strip().getBytes(StandardCharsets.UTF_8);
                 parsed = text.strip().matches("(?s)\\{.*|\\[.*]") ? JsonTrees.read(bytes, 0, bytes.length, repeated::add) : null;
             }
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new Mismatch(InputLimits.problem(e) + " at " + field.at(), "JSON");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         } catch (Mismatch e) {
             throw new Mismatch(e.found() + " at " + field.at(), e.expected());
         }
@@ -119,9 +115,9 @@ public record LogSyntax(String log, @Nullable NamedGroups pattern, boolean prefi
     }
 
     private void requireWholeWords(JsonNode groups, JsonPointer at) throws Mismatch {
-        for (Map.Entry<String, JsonNode> group : Nodes.properties(groups)) {
-            if (group.getValue() instanceof BareWord word && word.cutFrom() != null && reads(Nodes.below(at, group.getKey()))) {
-                throw new Mismatch(word.cutFrom() + ", of which the group " + group.getKey() + " takes only " + word.textValue(),
+        for (Map.Entry<String, JsonNode> group : groups.properties()) {
+            if (group.getValue() instanceof BareWord word && word.cutFrom() != null && reads(at.appendProperty(group.getKey()))) {
+                throw new Mismatch(word.cutFrom() + ", of which the group " + group.getKey() + " takes only " + word.stringValue(null),
                         "a pattern that does not split numbers or words");
             }
         }

@@ -1,16 +1,16 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.BooleanNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /** Parses a line of {@code key=value key="quoted value"} pairs. */
 @NullMarked
@@ -52,7 +52,7 @@ final class Logfmt {
             }
             JsonNode earlier = pairs.replace(key, value);
             if (earlier != null && !earlier.equals(value)) {
-                repeated.accept(Nodes.below(JsonPointer.empty(), key));
+                repeated.accept(JsonPointer.empty().appendProperty(key));
             }
             at = end;
         }
@@ -81,8 +81,8 @@ final class Logfmt {
         byte[] bytes = quoted.getBytes(StandardCharsets.UTF_8);
         try {
             return JsonTrees.read(bytes, 0, bytes.length, place -> { });
-        } catch (IOException e) {
-            return new TextNode(quoted.substring(1, quoted.length() - 1).replaceAll("\\\\([\"\\\\])", "$1"));
+        } catch (JacksonException e) {
+            return new StringNode(quoted.substring(1, quoted.length() - 1).replaceAll("\\\\([\"\\\\])", "$1"));
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -10,6 +9,7 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /**
  * A regular expression whose named groups are the fields of a record. It also takes what Python, Go and JavaScript allow and Java does

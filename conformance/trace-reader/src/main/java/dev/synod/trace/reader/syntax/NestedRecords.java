@@ -1,8 +1,5 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.TraceFormatException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,6 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Unfolds batches: each element of the arrays at a pointer is a record, with the line on which it starts. */
 @NullMarked

@@ -1,15 +1,15 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /** Records as bytes, in a small part of the memory that their trees take. All are written before any is read. */
 @NullMarked
@@ -55,7 +55,7 @@ public final class PackedRecords {
         if (json.isObject()) {
             write(Tag.OBJECT);
             write(json.size());
-            for (Map.Entry<String, JsonNode> field : Nodes.properties(json)) {
+            for (Map.Entry<String, JsonNode> field : json.properties()) {
                 write(field.getKey());
                 write(field.getValue());
             }
@@ -66,9 +66,9 @@ public final class PackedRecords {
         } else if (json.isInt() || json.isLong()) {
             write(json.isInt() ? Tag.INT : Tag.LONG);
             write(json.longValue());
-        } else if (json instanceof BareWord word ? word.cutFrom() == null : json.isTextual()) {
+        } else if (json instanceof BareWord word ? word.cutFrom() == null : json.isString()) {
             write(json instanceof BareWord ? Tag.BARE_WORD : Tag.TEXT);
-            write(json.textValue());
+            write(json.stringValue());
         } else {
             write(Tag.OTHER);
             write(others.size());
@@ -131,7 +131,7 @@ public final class PackedRecords {
                     }
                     yield array;
                 }
-                case TEXT -> new TextNode(text());
+                case TEXT -> new StringNode(text());
                 case BARE_WORD -> new BareWord(text());
                 case INT -> JsonTrees.NODES.numberNode((int) number());
                 case LONG -> JsonTrees.NODES.numberNode(number());

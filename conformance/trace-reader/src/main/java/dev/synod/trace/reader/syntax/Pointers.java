@@ -1,8 +1,5 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +12,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.core.JsonPointer;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.MissingNode;
 
 /**
  * JSON pointers that can also select the elements of an array by their content. In the place of an index, {@code [a=1,b.c=x]} is the
@@ -43,7 +43,7 @@ public final class Pointers {
 
         boolean holds(JsonNode element) {
             JsonNode found = element.at(field);
-            return text == null ? !found.isMissingNode() : found.isValueNode() && found.asText().equals(text);
+            return text == null ? !found.isMissingNode() : found.isValueNode() && JsonTrees.text(found).equals(text);
         }
     }
 
@@ -116,7 +116,7 @@ public final class Pointers {
         }
         String segment = pointer.getMatchingProperty();
         if (node.isArray() && selector(segment).isPresent()) {
-            tested(segment).stream().filter(field -> Nodes.values(node).allMatch(element -> element.at(field).isMissingNode()))
+            tested(segment).stream().filter(field -> node.valueStream().allMatch(element -> element.at(field).isMissingNode()))
                     .forEach(field -> node.forEach(element -> deadEnds(element, field, lacks)));
             selected(node, segment).forEach(i -> deadEnds(node.get(i), pointer.tail(), lacks));
             return;
@@ -142,10 +142,10 @@ public final class Pointers {
         } else if (rest.matches()) {
             found.add(here);
         } else if (!node.isArray()) {
-            expand(node.path(rest.getMatchingProperty()), Nodes.below(here, rest.getMatchingProperty()), rest.tail(), found);
+            expand(node.path(rest.getMatchingProperty()), here.appendProperty(rest.getMatchingProperty()), rest.tail(), found);
         } else {
             for (int i : rest.mayMatchElement() ? List.of(rest.getMatchingIndex()) : selected(node, rest.getMatchingProperty())) {
-                expand(node.path(i), Nodes.below(here, Integer.toString(i)), rest.tail(), found);
+                expand(node.path(i), here.appendProperty(Integer.toString(i)), rest.tail(), found);
             }
         }
     }

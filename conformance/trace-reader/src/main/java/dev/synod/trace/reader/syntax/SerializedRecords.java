@@ -1,10 +1,5 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.synod.trace.TraceFormatException;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -17,6 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.BooleanNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /** Reads a sequence of records in TLC's binary format, as {@code IOSerialize} writes it. A record's line is its index. */
 @NullMarked
@@ -118,13 +118,13 @@ final class SerializedRecords implements Records {
         if (text.length < length) {
             throw new EOFException();
         }
-        return new TextNode(new String(text, StandardCharsets.ISO_8859_1));
+        return new StringNode(new String(text, StandardCharsets.ISO_8859_1));
     }
 
     private JsonNode record(int depth) throws IOException {
         ObjectNode record = JsonTrees.NODES.objectNode();
         for (int left = Math.abs(in.readInt()); left > 0; left--) {
-            record.set(value(depth + 1).asText(), value(depth + 1));
+            record.set(JsonTrees.text(value(depth + 1)), value(depth + 1));
         }
         return record;
     }

@@ -1,12 +1,12 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceFormatException;
 import java.util.Iterator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.StringNode;
 
 /**
  * Reads a log for ShiViz. A regular expression with the groups {@code host}, {@code clock} and {@code event} describes an event, which may
@@ -99,7 +99,7 @@ public final class ShiVizRecords implements Records {
                     throw new Mismatch(Printable.line(other, 60), "events that match " + pattern
                             + " (\"text\":\"skip\" in a mapping skips other lines)");
                 } else if (!other.isBlank()) {
-                    return new TextNode(other);
+                    return new StringNode(other);
                 }
             }
             if (match == null) {

@@ -1,12 +1,12 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.JsonNodeFactory;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Parses a value in TLA+ syntax, as TLC prints it, into the JSON that the Informal Trace Format has for it. */
 @NullMarked
@@ -91,7 +91,7 @@ public final class TlaLiterals {
             }
             return fields;
         } else if (peek() == '"') {
-            return NODES.textNode(string());
+            return NODES.stringNode(string());
         }
         JsonNode atom = atom();
         return atom.isIntegralNumber() && skip("..") ? interval(atom, atom()) : atom;
@@ -109,7 +109,7 @@ public final class TlaLiterals {
             throw unexpected("a value");
         }
         return word.equals("TRUE") || word.equals("FALSE") ? NODES.booleanNode(word.equals("TRUE"))
-                : JsonTrees.tagged("#model", NODES.textNode(word));
+                : JsonTrees.tagged("#model", NODES.stringNode(word));
     }
 
     private JsonNode interval(JsonNode low, JsonNode high) throws Mismatch {

@@ -1,8 +1,5 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceFormatException;
 import java.util.Arrays;
@@ -11,6 +8,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Converts the counterexamples that TLC prints, and those of {@code -dumpTrace json}, to the Informal Trace Format. */
 @NullMarked
@@ -95,8 +95,8 @@ public final class TlcCounterexample {
         root.putObject("#meta").put(FROM_TLC, true).put(UNTYPED, true);
         root.putArray("states").addAll(Arrays.asList(ordered));
         for (JsonNode edge : graph.path("action")) {
-            if (edge.at("/0/0").asInt() == ordered.length && edge.at("/2/0").asInt() <= ordered.length) {
-                root.put("loop", edge.at("/2/0").asInt() - 1);
+            if (edge.at("/0/0").asInt(0) == ordered.length && edge.at("/2/0").asInt(0) <= ordered.length) {
+                root.put("loop", edge.at("/2/0").asInt(0) - 1);
             }
         }
         return withVariables(root, name);
@@ -107,7 +107,7 @@ public final class TlcCounterexample {
             throw new TraceFormatException(name, 1, 0, "no state", "a behaviour", "Name a file with a counterexample");
         }
         ArrayNode variables = root.putArray("vars");
-        Nodes.properties(root.path("states").path(0)).stream().map(Map.Entry::getKey).filter(key -> !key.equals("#meta"))
+        root.path("states").path(0).properties().stream().map(Map.Entry::getKey).filter(key -> !key.equals("#meta"))
                 .forEach(variables::add);
         return root;
     }

@@ -1,16 +1,17 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.async.ByteArrayFeeder;
-import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.JsonParser;
+import synod.shaded.jackson.core.JsonToken;
+import synod.shaded.jackson.core.ObjectReadContext;
+import synod.shaded.jackson.core.async.ByteArrayFeeder;
+import synod.shaded.jackson.core.json.JsonFactory;
 
 /** Recognises a last line whose writer crashed. Only such a line may be left out: any other may hold whole events. */
 @NullMarked
 public final class TruncatedLine {
-    private static final JsonFactory JSON = InputLimits.json(JsonFactory.builder());
+    private static final JsonFactory JSON = InputLimits.json(JsonFactory.builderWithJackson2Defaults());
 
     private TruncatedLine() {}
 
@@ -20,17 +21,17 @@ public final class TruncatedLine {
         while (end > start && text[end - 1] == 0) {
             end--;
         }
-        try (JsonParser parser = JSON.createNonBlockingByteArrayParser()) {
-            ((ByteArrayFeeder) parser.getNonBlockingInputFeeder()).feedInput(text, start, end);
+        try (JsonParser parser = JSON.createNonBlockingByteArrayParser(ObjectReadContext.empty())) {
+            ((ByteArrayFeeder) parser.nonBlockingInputFeeder()).feedInput(text, start, end);
             JsonToken token = parser.nextToken();
             if (token != JsonToken.START_OBJECT) {
                 return end == start;
             }
-            while (token != JsonToken.NOT_AVAILABLE && !parser.getParsingContext().inRoot()) {
+            while (token != JsonToken.NOT_AVAILABLE && !parser.streamReadContext().inRoot()) {
                 token = parser.nextToken();
             }
             return token == JsonToken.NOT_AVAILABLE;
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             return false;
         }
     }

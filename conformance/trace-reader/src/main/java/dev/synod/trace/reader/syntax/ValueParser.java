@@ -1,9 +1,6 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.synod.trace.Value;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.jackson.core.JsonParser;
+import synod.shaded.jackson.core.JsonToken;
 
 /** Parses values in the encoding of the Informal Trace Format, with the additions of Synod's traces. */
 @NullMarked
@@ -24,7 +23,7 @@ public final class ValueParser {
     }
 
     /** Reads an object of values, given what errors call it. */
-    Map<String, Value> fields(String what) throws IOException {
+    Map<String, Value> fields(String what) {
         line.expect(JsonToken.START_OBJECT, "an object as " + what);
         Map<String, Value> fields = new LinkedHashMap<>();
         while (json.nextToken() != JsonToken.END_OBJECT) {
@@ -38,9 +37,9 @@ public final class ValueParser {
     }
 
     /** Reads the value at which the parser is. */
-    public Value value() throws IOException {
+    public Value value() {
         return switch (json.currentToken()) {
-            case VALUE_STRING -> new Value.Str(line.text(json.getText()));
+            case VALUE_STRING -> new Value.Str(line.text(json.getString()));
             case VALUE_NUMBER_INT -> json.getNumberType() == JsonParser.NumberType.BIG_INTEGER ? new Value.BigInt(json.getBigIntegerValue())
                     : new Value.Int(json.getLongValue());
             case VALUE_TRUE -> new Value.Bool(true);
@@ -52,15 +51,15 @@ public final class ValueParser {
         };
     }
 
-    private Value integral() throws IOException {
-        Long integer = JsonTrees.integral(json.getText());
+    private Value integral() {
+        Long integer = JsonTrees.integral(json.getString());
         if (integer == null) {
             throw line.found("a value (TLA+ has no fractions)");
         }
         return new Value.Int(integer);
     }
 
-    private List<Value> elements() throws IOException {
+    private List<Value> elements() {
         List<Value> elements = new ArrayList<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
             elements.add(value());
@@ -68,7 +67,7 @@ public final class ValueParser {
         return elements;
     }
 
-    private Value object() throws IOException {
+    private Value object() {
         if (json.nextToken() == JsonToken.END_OBJECT) {
             return new Value.Rec(Map.of());
         }
@@ -91,7 +90,7 @@ public final class ValueParser {
         return new Value.Rec(fields);
     }
 
-    private Value special(String key) throws IOException {
+    private Value special(String key) {
         json.nextToken();
         Value result;
         switch (key) {
@@ -126,7 +125,7 @@ public final class ValueParser {
         }
     }
 
-    private Value except(String firstKey) throws IOException {
+    private Value except(String firstKey) {
         List<Value.Entry> changed = null;
         List<Value> gone = null;
         String key = firstKey;
@@ -147,12 +146,12 @@ public final class ValueParser {
         }
     }
 
-    private List<Value> array(String key) throws IOException {
+    private List<Value> array(String key) {
         line.expect(JsonToken.START_ARRAY, "an array after " + key);
         return elements();
     }
 
-    private List<Value.Entry> entries(String key) throws IOException {
+    private List<Value.Entry> entries(String key) {
         line.expect(JsonToken.START_ARRAY, "an array of pairs after " + key);
         List<Value.Entry> entries = new ArrayList<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
@@ -167,7 +166,7 @@ public final class ValueParser {
         return entries;
     }
 
-    private BigInteger bigInteger() throws IOException {
+    private BigInteger bigInteger() {
         String digits = line.string("#bigint");
         if (digits.length() > InputLimits.DIGITS) {
             throw line.error(line.column(), "a number of " + digits.length() + " digits", "no more than " + InputLimits.DIGITS,

@@ -1,6 +1,5 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.files.Excerpt;
 import dev.synod.trace.Value;
 import dev.synod.trace.Value.Operation;
@@ -13,6 +12,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import synod.shaded.jackson.databind.JsonNode;
 
 /**
  * The type of a piece of JSON, in the notation of Apalache's type annotations (Snowcat): {@code Int}, {@code Str}, {@code Bool},
@@ -78,8 +78,8 @@ public sealed interface ValueType {
             if (json.isIntegralNumber() || json.isObject() && json.has("#bigint")) {
                 return Any.ANY.value(json);
             }
-            if (json.isTextual() && isInteger(json.textValue())) {
-                return Any.ANY.value(JsonTrees.integer(new BigInteger(json.textValue())));
+            if (json.isString() && isInteger(json.stringValue())) {
+                return Any.ANY.value(JsonTrees.integer(new BigInteger(json.stringValue())));
             }
             throw mismatch(json, "an integer");
         }
@@ -114,8 +114,8 @@ public sealed interface ValueType {
 
         @Override
         public Value value(JsonNode json) throws Mismatch {
-            if (json.isTextual()) {
-                return Value.of(json.textValue());
+            if (json.isString()) {
+                return Value.of(json.stringValue());
             }
             throw mismatch(json, "a string");
         }
@@ -140,8 +140,8 @@ public sealed interface ValueType {
             if (json.isBoolean()) {
                 return Value.of(json.booleanValue());
             }
-            if (json.isTextual() && json.textValue().matches("(?i)true|false")) {
-                return Value.of(Boolean.parseBoolean(json.textValue()));
+            if (json.isString() && json.stringValue().matches("(?i)true|false")) {
+                return Value.of(Boolean.parseBoolean(json.stringValue()));
             }
             throw mismatch(json, "true or false");
         }
@@ -156,8 +156,8 @@ public sealed interface ValueType {
     record Model(String name) implements ValueType {
         @Override
         public Value value(JsonNode json) throws Mismatch {
-            if (json.isTextual()) {
-                return new Value.Model(json.textValue());
+            if (json.isString()) {
+                return new Value.Model(json.stringValue());
             }
             if (json.size() == 1 && json.has("#model")) {
                 return Any.ANY.value(json);
@@ -258,7 +258,7 @@ public sealed interface ValueType {
                 throw mismatch(json, "an object with the fields of a record");
             }
             Map<String, Value> values = new LinkedHashMap<>();
-            for (Map.Entry<String, JsonNode> e : Nodes.properties(json)) {
+            for (Map.Entry<String, JsonNode> e : json.properties()) {
                 values.put(e.getKey(), field(e.getKey()).read(e.getValue()));
             }
             return new Value.Rec(values);
@@ -275,7 +275,7 @@ public sealed interface ValueType {
         @Override
         public Part part(JsonNode at) throws Mismatch {
             Value name = Str.STR.value(at);
-            return new Part(name, field(at.textValue()));
+            return new Part(name, field(at.stringValue(null)));
         }
 
         @Override
@@ -304,7 +304,7 @@ public sealed interface ValueType {
             if (!json.isObject()) {
                 throw mismatch(json, "an object whose keys are a function's arguments");
             }
-            for (Map.Entry<String, JsonNode> e : Nodes.properties(json)) {
+            for (Map.Entry<String, JsonNode> e : json.properties()) {
                 entries.add(new Value.Entry(from.key(e.getKey()), to.read(e.getValue())));
             }
             return new Value.Fun(entries);
@@ -344,8 +344,8 @@ public sealed interface ValueType {
         public Value value(JsonNode json) throws Mismatch {
             if (json instanceof BareWord word) {
                 return value(word.guessed());
-            } else if (json.isTextual()) {
-                return Value.of(json.textValue());
+            } else if (json.isString()) {
+                return Value.of(json.stringValue());
             } else if (json.isIntegralNumber()) {
                 return json.canConvertToLong() ? Value.of(json.longValue()) : new Value.BigInt(json.bigIntegerValue());
             } else if (json.isBoolean()) {
@@ -355,12 +355,12 @@ public sealed interface ValueType {
             } else if (!json.isObject()) {
                 throw mismatch(json, "a value (TLA+ has no fractions)");
             }
-            String first = json.isEmpty() ? "" : json.fieldNames().next();
+            String first = json.isEmpty() ? "" : json.propertyNames().iterator().next();
             if (first.startsWith("#")) {
                 return special(first, json);
             }
             Map<String, Value> fields = new LinkedHashMap<>();
-            for (Map.Entry<String, JsonNode> e : Nodes.properties(json)) {
+            for (Map.Entry<String, JsonNode> e : json.properties()) {
                 if (e.getKey().startsWith("#")) {
                     throw new Mismatch("the key \"" + e.getKey() + "\" among a record's fields", "a field's name");
                 }
@@ -386,25 +386,25 @@ public sealed interface ValueType {
                     }
                     return new Value.Fun(entries);
                 case "#bigint":
-                    if (!content.isTextual() || !content.textValue().matches("-?\\d+")) {
+                    if (!content.isString() || !content.stringValue(null).matches("-?\\d+")) {
                         throw mismatch(content, "an integer's digits after #bigint");
                     }
-                    if (content.textValue().length() > InputLimits.DIGITS) {
-                        throw new Mismatch("a number of " + content.textValue().length() + " digits", "no more than "
+                    if (content.stringValue(null).length() > InputLimits.DIGITS) {
+                        throw new Mismatch("a number of " + content.stringValue(null).length() + " digits", "no more than "
                                 + InputLimits.DIGITS + " digits");
                     }
-                    BigInteger number = new BigInteger(content.textValue());
+                    BigInteger number = new BigInteger(content.stringValue(null));
                     return number.bitLength() < Long.SIZE ? Value.of(number.longValue()) : new Value.BigInt(number);
                 case "#model":
-                    if (!content.isTextual()) {
+                    if (!content.isString()) {
                         throw mismatch(content, "the name of a model value after #model");
                     }
-                    return new Value.Model(content.textValue());
+                    return new Value.Model(content.stringValue());
                 case "#tla":
-                    if (!content.isTextual()) {
+                    if (!content.isString()) {
                         throw mismatch(content, "a value in TLA+ syntax after #tla");
                     }
-                    return read(TlaLiterals.value(content.textValue()));
+                    return read(TlaLiterals.value(content.stringValue()));
                 default:
                     throw new Mismatch("the key \"" + key + '"', "#set, #tup, #map, #bigint, #model or #tla");
             }
@@ -441,9 +441,9 @@ public sealed interface ValueType {
         @Override
         public Value read(JsonNode json) throws Mismatch {
             if (type instanceof Adapted adapted && json.isValueNode() && !json.isFloatingPointNumber()
-                    && adapted.values().containsKey(json.asText())) {
+                    && adapted.values().containsKey(JsonTrees.text(json))) {
                 Value written = Any.ANY.read(json);
-                boolean renumbered = written instanceof Value.Int && adapted.values().get(json.asText()) instanceof Value.Int;
+                boolean renumbered = written instanceof Value.Int && adapted.values().get(JsonTrees.text(json)) instanceof Value.Int;
                 return renumbered || adapted.values().containsValue(written) ? written : value(json);
             }
             return value(json);
@@ -476,7 +476,7 @@ public sealed interface ValueType {
     record Adapted(ValueType type, Map<String, Value> values, boolean partial) implements ValueType {
         @Override
         public Value read(JsonNode json) throws Mismatch {
-            Value listed = json.isValueNode() ? values.get(json.asText()) : null;
+            Value listed = json.isValueNode() ? values.get(JsonTrees.text(json)) : null;
             return listed != null ? listed : ValueType.super.read(json);
         }
 

@@ -1,16 +1,14 @@
 package dev.synod.trace.reader.syntax;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** The records of a JSON log. If that is a trace in Synod's own format, each event has the messages of its send lines. */
 @NullMarked
@@ -22,7 +20,7 @@ public final class WholeRecords implements Records {
      * An event that is still open where a trace without a footer ends, so that it may lack messages. It has no key that
      * says so, because a mapping refuses the keys that it does not mention.
      */
-    @SuppressWarnings({"serial", "unchecked"}) // Jackson's deepCopy() narrows a generic result.
+    @SuppressWarnings("serial")
     public static final class Unfinished extends ObjectNode {
         private Unfinished() {
             super(JsonTrees.NODES);
@@ -46,7 +44,7 @@ public final class WholeRecords implements Records {
 
     /** Returns whether a record is the header of a trace. */
     public static boolean isHeader(@Nullable JsonNode record) {
-        return record != null && TraceHeader.FORMAT.equals(record.path("format").textValue());
+        return record != null && TraceHeader.FORMAT.equals(record.path("format").stringValue(null));
     }
 
     @Override
@@ -61,12 +59,12 @@ public final class WholeRecords implements Records {
                 atEnd = true;
                 break;
             }
-            hasFooter = record.path("end").booleanValue();
-            boolean open = record.path("open").booleanValue();
+            hasFooter = record.path("end").booleanValue(false);
+            boolean open = record.path("open").booleanValue(false);
             if (record.has("of")) {
-                held.addSendLine(record.get("of").asLong(), line(record), open);
+                held.addSendLine(record.get("of").asLong(0), line(record), open);
             } else if (open || !held.isEmpty()) {
-                held.addEvent(open ? record.path("n").asLong() : NOT_OPEN, line(record), open);
+                held.addEvent(open ? record.path("n").asLong(0) : NOT_OPEN, line(record), open);
             } else {
                 return record;
             }
@@ -90,7 +88,7 @@ public final class WholeRecords implements Records {
             JsonNode sends = parsed(line);
             append(event, "sent", sends.path("sent"), line);
             append(event, "failed", sends.path("failed"), line);
-            Nodes.properties(sends.path("ids")).forEach(ids -> append(idsOf(event), ids.getKey(), ids.getValue(), line));
+            sends.path("ids").properties().forEach(ids -> append(idsOf(event), ids.getKey(), ids.getValue(), line));
             if (sends.has("interrupted")) {
                 event.set("interrupted", sends.get("interrupted"));
             }
@@ -120,11 +118,7 @@ public final class WholeRecords implements Records {
     }
 
     private static JsonNode parsed(HeldEvents.Line line) {
-        try {
-            return JsonTrees.read(line.bytes(), 0, line.bytes().length, repeated -> { });
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return JsonTrees.read(line.bytes(), 0, line.bytes().length, repeated -> { });
     }
 
     @Override

@@ -1,13 +1,13 @@
 package dev.synod.algorithms.agreement.floodset;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Runs in rounds with and without crashes, and what was tampered with in them. */
 @AutoService(Recordings.class)
@@ -31,7 +31,7 @@ public final class FloodSetRecordings extends Recordings {
                 s.nodes(4).option("inputs", "1,0,0,0").option("default", "1")
                         .faults(FaultPlan.parse("crash=0.05,delay=1..10")).seed(3));
         ObjectNode crash = first(base, is("CrashSending"), 0);
-        String crashed = crash.get("node").asText();
+        String crashed = crash.get("node").asString();
         tampered("not-heard", base, "A process does not hear what was said to it.",
                 t -> inbox(first(t, is("Round").and(Recordings::hears), 0)).remove(0));
         tampered("misheard", base, "A process hears another value than was said.", t -> {
@@ -41,8 +41,8 @@ public final class FloodSetRecordings extends Recordings {
         });
         tampered("heard-from-the-dead", base, "A process hears from one whose last message did not reach it.", t -> {
             List<String> reached = new ArrayList<>();
-            crash.get("args").get("reached").get("#set").forEach(node -> reached.add(node.asText()));
-            ObjectNode e = first(after(t, "CrashSending"), is("Round").and(x -> !reached.contains(x.get("node").asText())
+            crash.get("args").get("reached").get("#set").forEach(node -> reached.add(node.asString()));
+            ObjectNode e = first(after(t, "CrashSending"), is("Round").and(x -> !reached.contains(x.get("node").asString())
                     && hears(x) && !inbox(x).toString().contains("[\"" + crashed)), 0);
             ArrayNode said = inbox(e).addArray();
             said.add(crashed);

@@ -1,14 +1,14 @@
 package dev.synod.algorithms.agreement.oralmessages;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Generals with and without a traitor, and what not even a traitor can do. */
 @AutoService(Recordings.class)
@@ -52,7 +52,7 @@ public final class OralMessagesRecordings extends Recordings {
                 t -> report(first(t, hears, 3)).put("order", "retreat"));
         tampered("forged-sender", base, "What one general said is heard from another, which not even a traitor can do.", t -> {
             ArrayNode heard = (ArrayNode) inbox(first(t, hears, 4)).get(0);
-            heard.set(0, heard.get(0).asText().equals("p2") ? "p4" : "p2");
+            heard.set(0, heard.get(0).asString().equals("p2") ? "p4" : "p2");
         });
         tampered("too-early", loyal, "A lieutenant does not wait for the round to end; the clocks are gone, or they would "
                 + "tell.", t -> {
@@ -60,12 +60,12 @@ public final class OralMessagesRecordings extends Recordings {
             t.add(2, t.remove(t.indexOf(first(t, hears, 0))));
         });
         tampered("two-traitors", base, "A second general commits treason, where one may be a traitor.", t ->
-                betrays(first(t, is("Round").and(e -> !e.get("node").asText().equals("p3")), 4)));
+                betrays(first(t, is("Round").and(e -> !e.get("node").asString().equals("p3")), 4)));
         tampered("three-traitors", events(s -> s.nodes(7).option("f", "2")
                 .faults(FaultPlan.parse("delay=1..9,traitors=2")).seed(6)), "A third general commits treason, where two may be"
                 + " traitors.", t -> betrays(first(t, is("Round"), 8)));
         tampered("loyal-again", base, "A traitor goes on as a loyal general.", t -> {
-            JsonNode given = inbox(first(t, hears.and(x -> !x.get("node").asText().equals("p1")), 0)).get(0).deepCopy();
+            JsonNode given = inbox(first(t, hears.and(x -> !x.get("node").asString().equals("p1")), 0)).get(0).deepCopy();
             ObjectNode e = first(t, is("Betray"), 1);
             e.put("action", "Round");
             arg(e).remove("said");
@@ -79,7 +79,7 @@ public final class OralMessagesRecordings extends Recordings {
         });
         tampered("decides-otherwise", base, "A lieutenant does not what it has heard.", t -> {
             ObjectNode e = first(t, is("Round").and(x -> state(x).has("decision")), 1);
-            state(e).put("decision", state(e).get("decision").asText().equals("attack") ? "retreat" : "attack");
+            state(e).put("decision", state(e).get("decision").asString().equals("attack") ? "retreat" : "attack");
         });
         mutant("obeysWithoutAskingTheOthers", "A lieutenant obeys without asking the others.");
     }

@@ -1,14 +1,14 @@
 package dev.synod.algorithms.agreement.signedmessages;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Generals with and without traitors, and what not even a traitor can do. */
 @AutoService(Recordings.class)
@@ -48,7 +48,7 @@ public final class SignedMessagesRecordings extends Recordings {
         tampered("no-such-order", base, "A traitor shows what no message can hold: an order that there is not.", t ->
                 innermost(shown(first(t, lies, 0))).put("order", "wait"));
         tampered("two-traitors", base, "A second general commits treason, where one may be a traitor.", t -> {
-            ObjectNode event = first(t, is("Round").and(e -> !e.get("node").asText().equals("p3")), 4);
+            ObjectNode event = first(t, is("Round").and(e -> !e.get("node").asString().equals("p3")), 4);
             event.put("action", "Betray");
             arg(event).remove("received");
             arg(event).putObject("said").putArray("#map");
@@ -60,7 +60,7 @@ public final class SignedMessagesRecordings extends Recordings {
         });
         tampered("decides-otherwise", base, "A lieutenant does not do what it was ordered.", t -> {
             ObjectNode e = first(t, is("Round").and(x -> state(x).has("decision")), 1);
-            state(e).put("decision", state(e).get("decision").asText().equals("attack") ? "retreat" : "attack");
+            state(e).put("decision", state(e).get("decision").asString().equals("attack") ? "retreat" : "attack");
         });
         mutant("takesShortChainsLate", "A lieutenant takes an order in the second round that one general has signed.");
         mutant("countsASignatureTwice", "A lieutenant counts a traitor who has signed twice for two.");

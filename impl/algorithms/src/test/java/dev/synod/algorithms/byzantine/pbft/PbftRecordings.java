@@ -14,8 +14,6 @@ import static dev.synod.algorithms.byzantine.pbft.PbftScript.viewChange;
 import static dev.synod.algorithms.byzantine.pbft.PbftScript.vote;
 import static dev.synod.recordings.Script.set;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
@@ -23,6 +21,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Replicas with and without a traitor, and what not even a traitor can do. */
 @AutoService(Recordings.class)
@@ -54,13 +54,13 @@ public final class PbftRecordings extends Recordings {
             ObjectNode lie = (ObjectNode) lies(e).get(0);
             lie.properties().forEach(field -> {
                 if (field.getValue() instanceof ObjectNode statement) {
-                    statement.put("by", e.get("node").asText().equals("p2") ? "p3" : "p2");
+                    statement.put("by", e.get("node").asString().equals("p2") ? "p3" : "p2");
                 }
             });
         });
         tampered("two-traitors", base, "A second replica commits a treason, where one may be a traitor.", t -> {
-            String traitor = first(t, is("Betray"), 0).get("node").asText();
-            ObjectNode e = first(after(t, "Betray"), is("ReceiveVote").and(x -> !x.get("node").asText().equals(traitor)), 0);
+            String traitor = first(t, is("Betray"), 0).get("node").asString();
+            ObjectNode e = first(after(t, "Betray"), is("ReceiveVote").and(x -> !x.get("node").asString().equals(traitor)), 0);
             renamed(e, "Betray");
             arg(e).remove("m");
             arg(e).putObject("said").putArray("#map");

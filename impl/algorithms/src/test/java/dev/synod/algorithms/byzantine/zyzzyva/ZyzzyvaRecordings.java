@@ -18,12 +18,12 @@ import static dev.synod.algorithms.byzantine.zyzzyva.ZyzzyvaScript.viewChange;
 import static dev.synod.algorithms.byzantine.zyzzyva.ZyzzyvaScript.viewConfirm;
 import static dev.synod.recordings.Script.set;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.List;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Requests that are complete at once, by a certificate and after a change of view; and what must not be. */
 @AutoService(Recordings.class)

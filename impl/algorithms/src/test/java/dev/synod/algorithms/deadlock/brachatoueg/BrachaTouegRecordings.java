@@ -1,11 +1,11 @@
 package dev.synod.algorithms.deadlock.brachatoueg;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.List;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Detections, and what was tampered with in them. */
 @AutoService(Recordings.class)
@@ -30,7 +30,7 @@ public final class BrachaTouegRecordings extends Recordings {
         tampered("deadlocked-though-free", base, "The initiator, which is free, says that it is deadlocked.",
                 t -> state(first(t, e -> e.has("state") && state(e).has("verdict"), 0)).put("verdict", "deadlocked"));
         tampered("told-too-soon", base, "The initiator says that it is deadlocked while a Done is missing.",
-                t -> state(first(t, is("ReceiveDone").and(e -> e.get("node").asText().equals("p1")), 0))
+                t -> state(first(t, is("ReceiveDone").and(e -> e.get("node").asString().equals("p1")), 0))
                         .put("verdict", "deadlocked"));
         tampered("taken-for-a-grant", base, "Notify is received as if it were a Grant.",
                 t -> renamed(first(t, is("ReceiveNotify"), 0), "ReceiveGrant"));

@@ -1,11 +1,11 @@
 package dev.synod.algorithms.deadlock.chandymisrahaasand;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.List;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Runs of processes that wait for each other, and what was tampered with in them. */
 @AutoService(Recordings.class)

@@ -1,11 +1,11 @@
 package dev.synod.algorithms.deadlock.chandymisrahaasor;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.List;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Runs of processes that one answer frees, and what was tampered with in them. */
 @AutoService(Recordings.class)

@@ -1,6 +1,5 @@
 package dev.synod.algorithms.election.afekgafni;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Elections where everybody can send to everybody, and what was tampered with in them. */
 @AutoService(Recordings.class)

@@ -1,6 +1,5 @@
 package dev.synod.algorithms.election.changroberts;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.algorithms.NetworkLecture;
 import dev.synod.algorithms.election.ElectionRecordings;
@@ -8,6 +7,7 @@ import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.List;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Elections on a ring, and what was tampered with in them. */
 @AutoService(Recordings.class)

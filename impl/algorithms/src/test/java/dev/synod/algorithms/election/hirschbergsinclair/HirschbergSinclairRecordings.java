@@ -1,12 +1,12 @@
 package dev.synod.algorithms.election.hirschbergsinclair;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.algorithms.election.ElectionRecordings;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.List;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Elections on a ring on which messages go both ways, and what was tampered with in them. */
 @AutoService(Recordings.class)

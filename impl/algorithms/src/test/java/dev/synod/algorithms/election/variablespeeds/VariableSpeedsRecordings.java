@@ -1,12 +1,12 @@
 package dev.synod.algorithms.election.variablespeeds;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Elections in which the smaller is the faster, and what was tampered with in them. */
 @AutoService(Recordings.class)

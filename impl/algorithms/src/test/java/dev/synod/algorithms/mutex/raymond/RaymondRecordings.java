@@ -1,11 +1,11 @@
 package dev.synod.algorithms.mutex.raymond;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.List;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Runs of processes that want to enter, and what was tampered with in them. */
 @AutoService(Recordings.class)
@@ -36,7 +36,7 @@ public final class RaymondRecordings extends Recordings {
         });
         tampered("taken-for-the-privilege", base, "A request is received as if it were the privilege.", t -> {
             ObjectNode e = first(t, e1 -> is("ReceiveRequest").test(e1) && e1.path("state").has("asked"), 0);
-            renamed(e, "ReceivePrivilege").put("holder", e.get("node").asText());
+            renamed(e, "ReceivePrivilege").put("holder", e.get("node").asString());
         });
         mutant("doesNotAskForItBack", "Who passes the privilege on does not ask for it back, though somebody is left in its"
                 + " queue.");

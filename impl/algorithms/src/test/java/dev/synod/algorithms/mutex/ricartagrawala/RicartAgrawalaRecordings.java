@@ -1,6 +1,5 @@
 package dev.synod.algorithms.mutex.ricartagrawala;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Runs of processes that want to enter, and what was tampered with in them. */
 @AutoService(Recordings.class)
@@ -48,13 +48,13 @@ public final class RicartAgrawalaRecordings extends Recordings {
         tampered("taken-for-a-reply", base, "A request is received as if it were a reply.", t -> {
             Map<String, Integer> outstanding = new HashMap<>();
             for (ObjectNode e : t.subList(1, t.size())) {
-                int awaited = outstanding.getOrDefault(e.path("node").asText(), 0);
+                int awaited = outstanding.getOrDefault(e.path("node").asString(), 0);
                 if (is("ReceiveRequest").test(e) && awaited > 0) {
                     renamed(e, "ReceiveReply").put("outstanding", awaited - 1);
                     return;
                 }
                 if (e.path("state").has("outstanding")) {
-                    outstanding.put(e.get("node").asText(), state(e).get("outstanding").asInt());
+                    outstanding.put(e.get("node").asString(), state(e).get("outstanding").asInt());
                 }
             }
             throw new IllegalStateException("nobody who waits for a reply is asked");

@@ -1,12 +1,12 @@
 package dev.synod.algorithms.mutex.tokenregeneration;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.List;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Two tokens around a ring, of which some are lost, and what was tampered with in such runs. */
 @AutoService(Recordings.class)

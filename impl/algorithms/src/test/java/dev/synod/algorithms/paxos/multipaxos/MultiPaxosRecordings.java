@@ -1,8 +1,5 @@
 package dev.synod.algorithms.paxos.multipaxos;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
@@ -10,6 +7,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import synod.shaded.jackson.databind.JsonNode;
+import synod.shaded.jackson.databind.node.ArrayNode;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Runs of a replicated log, and what was tampered with in them. */
 @AutoService(Recordings.class)
@@ -55,7 +55,7 @@ public final class MultiPaxosRecordings extends Recordings {
         tampered("two-for-one", base, "With a decision that it is told of a node writes down another one.", t -> {
             ArrayNode news = (ArrayNode) state(first(t, is("ReceiveDecide").and(e -> state(e).path("chosen").has("#plus")), 2))
                     .get("chosen").get("#plus");
-            news.add(news.get(0).<ObjectNode>deepCopy().put("slot", news.get(0).get("slot").asInt() + 7));
+            news.add(((ObjectNode) news.get(0)).deepCopy().put("slot", news.get(0).get("slot").asInt() + 7));
         });
         tampered("leaves-out-a-gap", base, "A node applies a slot and leaves out the one before; the clocks are gone, or they would "
                 + "tell.", t -> {

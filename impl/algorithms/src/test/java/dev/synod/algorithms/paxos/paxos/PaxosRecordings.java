@@ -1,6 +1,5 @@
 package dev.synod.algorithms.paxos.paxos;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Runs of proposers, acceptors and learners, and what was tampered with in them. */
 @AutoService(Recordings.class)
@@ -52,12 +52,12 @@ public final class PaxosRecordings extends Recordings {
                 t -> state(first(t, is("RefuseAccept").or(is("RefusePrepare")), 1)).put("maxBal", 0));
         tampered("value-changed", base, "An acceptor accepts another value than it was asked to.", t -> {
             ObjectNode e = first(t, is("ReceiveAccept").and(x -> state(x).has("vVal")), 1);
-            state(e).put("vVal", state(e).get("vVal").asText().equals("red") ? "green" : "red");
+            state(e).put("vVal", state(e).get("vVal").asString().equals("red") ? "green" : "red");
         });
         tampered("proposes-its-own-value", base, "A proposer proposes another value than that of the highest report.", t -> {
             int accepted = t.indexOf(first(t, is("Learn"), 0));
             ObjectNode e = first(t.subList(accepted, t.size()), is("Accept"), 1);
-            String other = arg(e).get("v").asText().equals("red") ? "green" : "red";
+            String other = arg(e).get("v").asString().equals("red") ? "green" : "red";
             arg(e).put("v", other);
             state(e).put("value", other);
         });
@@ -94,7 +94,7 @@ public final class PaxosRecordings extends Recordings {
         });
         tampered("another-receives", base, "A Promise is received by another than the proposer of its number.", t -> {
             ObjectNode e = first(t, is("ReceivePromise"), 1);
-            move(e, e.get("node").asText().equals("p1") ? "p2" : "p1");
+            move(e, e.get("node").asString().equals("p1") ? "p2" : "p1");
         });
         tampered("nack-of-another", base, "A proposer gives its ballot up since a higher one of another was refused.", t -> {
             ObjectNode nack = first(t, is("ReceiveNack").and(e -> busyBelow(t, e).isPresent()), 0);
@@ -110,10 +110,10 @@ public final class PaxosRecordings extends Recordings {
     private static Optional<String> busyBelow(List<ObjectNode> lines, ObjectNode nack) {
         Map<String, Integer> busy = new TreeMap<>();
         for (ObjectNode e : lines.subList(1, lines.indexOf(nack))) {
-            String node = e.get("node").asText();
+            String node = e.get("node").asString();
             if (is("Prepare").test(e)) {
                 busy.put(node, arg(e).get("r").asInt() * 4 + node.charAt(1) - '1');
-            } else if (state(e).path("phase").asText().equals("idle")) {
+            } else if (state(e).path("phase").asString().equals("idle")) {
                 busy.remove(node);
             }
         }

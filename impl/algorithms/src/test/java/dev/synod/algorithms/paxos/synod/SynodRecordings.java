@@ -1,11 +1,11 @@
 package dev.synod.algorithms.paxos.synod;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.List;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Runs of the priests, and slips of paper that were tampered with. */
 @AutoService(Recordings.class)
@@ -48,7 +48,7 @@ public final class SynodRecordings extends Recordings {
         });
         tampered("vote-changed", base, "A vote changed after the fact: the ledger shows another decree.", t -> {
             ObjectNode e = first(t, is("ReceiveBeginBallot").and(x -> state(x).has("prevDec")), 1);
-            state(e).put("prevDec", state(e).get("prevDec").asText().equals("wine") ? "olive" : "wine");
+            state(e).put("prevDec", state(e).get("prevDec").asString().equals("wine") ? "olive" : "wine");
         });
         tampered("forgets-the-promise-on-restart", base, "A priest comes back from a crash without its promise.", t -> {
             ObjectNode e = first(t, is("LoseSlip"), 2);
@@ -65,7 +65,7 @@ public final class SynodRecordings extends Recordings {
             ObjectNode cast = first(t, is("ReceiveBeginBallot"), 0);
             int i = t.indexOf(cast);
             int j = i + 1;
-            while (!t.get(j).get("action").asText().equals("SendVoted")
+            while (!t.get(j).get("action").asString().equals("SendVoted")
                     || !t.get(j).get("node").equals(cast.get("node"))) {
                 j++;
             }
@@ -80,14 +80,14 @@ public final class SynodRecordings extends Recordings {
         tampered("picks-any-decree", base, "A ballot is begun for another decree than that of the highest vote.", t -> {
             List<ObjectNode> voted = t.stream().filter(is("ReceiveBeginBallot")).toList();
             ObjectNode e = first(t.subList(t.indexOf(voted.get(2)), t.size()), is("StartPollingMajoritySet"), 0);
-            String other = arg(e).get("d").asText().equals("wine") ? "olive" : "wine";
+            String other = arg(e).get("d").asString().equals("wine") ? "olive" : "wine";
             arg(e).put("d", other);
             state(e).put("decree", other);
         });
         tampered("accepts-a-quorum-of-one-too-few", base, "A ballot is begun with one priest for a quorum.", t -> {
             ObjectNode e = first(t, is("StartPollingMajoritySet"), 0);
             ObjectNode one = JSON.createObjectNode();
-            one.putArray("#set").add(e.get("node").asText());
+            one.putArray("#set").add(e.get("node").asString());
             arg(e).set("Q", one);
             state(e).set("quorum", one);
         });
@@ -100,9 +100,9 @@ public final class SynodRecordings extends Recordings {
         tampered("wrong-type", base, "A promise is logged as a word.",
                 t -> state(first(t, is("ReceiveNextBallot").and(x -> state(x).has("nextBal")), 2)).put("nextBal", "three"));
         tampered("clocks-contradict", base, "Two events of one node changed places, and their clocks say so.", t -> {
-            String node = t.get(20).get("node").asText();
+            String node = t.get(20).get("node").asString();
             int next = 21;
-            while (!t.get(next).get("node").asText().equals(node)) {
+            while (!t.get(next).get("node").asString().equals(node)) {
                 next++;
             }
             ObjectNode later = t.remove(next);

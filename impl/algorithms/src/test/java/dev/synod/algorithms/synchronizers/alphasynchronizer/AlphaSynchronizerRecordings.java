@@ -1,11 +1,11 @@
 package dev.synod.algorithms.synchronizers.alphasynchronizer;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.List;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Pulses of the synchronizer alpha, and what was tampered with in them. */
 @AutoService(Recordings.class)
@@ -35,7 +35,7 @@ public final class AlphaSynchronizerRecordings extends Recordings {
             state(e).put("pulse", r);
         });
         tampered("says-it-to-a-stranger", base, "A client speaks to a node with which its own has no edge.", t -> {
-            ObjectNode e = first(t, is("BeginPulse").and(one -> one.get("node").asText().equals("n1")), 1);
+            ObjectNode e = first(t, is("BeginPulse").and(one -> one.get("node").asString().equals("n1")), 1);
             ObjectNode saying = JSON.createObjectNode().put("node", "n3").put("content", "word");
             ((ObjectNode) arg(e).get("said")).withArray("#set").removeAll().add(saying);
             state(e).putObject("awaiting").putArray("#set").add("n3");

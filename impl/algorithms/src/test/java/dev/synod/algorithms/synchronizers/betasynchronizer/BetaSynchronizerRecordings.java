@@ -1,12 +1,12 @@
 package dev.synod.algorithms.synchronizers.betasynchronizer;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.algorithms.NetworkLecture;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.List;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Pulses of the synchronizer beta, and what was tampered with in them. */
 @AutoService(Recordings.class)

@@ -1,12 +1,12 @@
 package dev.synod.algorithms.time.chandylamport;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Snapshots of money on its way, and what was tampered with in them. */
 @AutoService(Recordings.class)
@@ -67,7 +67,7 @@ public final class ChandyLamportRecordings extends Recordings {
         tampered("taken-for-a-marker", base, "Money is received as if it were a second marker.", t -> {
             List<String> marked = new ArrayList<>();
             for (ObjectNode e : t.subList(1, t.size())) {
-                String channel = e.path("args").path("q").asText() + " to " + e.path("node").asText();
+                String channel = e.path("args").path("q").asString() + " to " + e.path("node").asString();
                 if (is("ReceiveMarker").test(e)) {
                     marked.add(channel);
                 } else if (is("ReceiveTransfer").test(e) && marked.contains(channel)) {

@@ -1,12 +1,12 @@
 package dev.synod.algorithms.traversal.gallagerhumbletspira;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.auto.service.AutoService;
 import dev.synod.recordings.Recordings;
 import dev.synod.recordings.Script;
 import dev.synod.runtime.simulation.FaultPlan;
 import java.io.IOException;
 import java.util.List;
+import synod.shaded.jackson.databind.node.ObjectNode;
 
 /** Trees of several graphs, and what was tampered with in one of them. */
 @AutoService(Recordings.class)
