@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("sweep")
 @Tag("core")
 class DocumentedProgramsTest {
-    private static final Release RELEASE = Release.ELEVENTH;
+    private static final Release RELEASE = Release.TWELFTH;
     private static final String LIBRARIES = System.getProperty("java.class.path");
 
     @TempDir
@@ -96,6 +96,30 @@ class DocumentedProgramsTest {
         Files.writeString(test, Files.readString(test).replace("check(1, 500)", "check(1, 40)"));
 
         assertThat(test()).contains("passed: 2, failed: 0");
+    }
+
+    @Test
+    void theStoreWithManyKeysPasses() throws Exception {
+        copy("many-keys");
+
+        assertThat(test()).contains("passed: 1, failed: 0");
+    }
+
+    @Test
+    void theBugBetweenTwoKeysIsFound() throws Exception {
+        copy("many-keys");
+        Path listing = project.resolve("src/test/java/StoreTest.java");
+        Files.writeString(listing, Files.readString(listing).replace("computeIfAbsent(key,", "computeIfAbsent(key.substring(0, 1),"));
+
+        assertThat(test()).contains("in instance \"k", "version' = [version EXCEPT ![n] = @ + 1]", "passed: 0, failed: 1");
+    }
+
+    /** A printed schedule repeats its run in every later release, so this sample outlives the manual of its release. */
+    @Test
+    void schedulesWithEpochsKeepTheirResults() throws Exception {
+        Release.copy("114632d43/epochs", project);
+
+        assertThat(test()).contains("passed: 3, failed: 0");
     }
 
     @Test

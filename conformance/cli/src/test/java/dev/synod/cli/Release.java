@@ -15,7 +15,7 @@ import java.util.zip.ZipInputStream;
 /** A released commit, whose files tests read from the history. Without the history they are skipped, which fails CI. */
 enum Release {
     FIRST("efa3bef2"), SECOND("ea131b17"), THIRD("4ea56ef2"), FOURTH("1235888c"), FIFTH("e8aa13d1"), SIXTH("35c0c396"),
-    SEVENTH("8730d86a"), EIGHTH("12ee2d62"), NINTH("792b7078"), TENTH("832b2b9f"), ELEVENTH("1f818c519");
+    SEVENTH("8730d86a"), EIGHTH("12ee2d62"), NINTH("792b7078"), TENTH("832b2b9f"), ELEVENTH("1f818c519"), TWELFTH("114632d43");
 
     static final Path PROJECT = Path.of("..", "..").toAbsolutePath().normalize();
     /** What the releases printed or accepted, and programs written against them. */

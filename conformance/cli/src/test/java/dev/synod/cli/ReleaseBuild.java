@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.NullMarked;
+import synod.shaded.asm.ClassReader;
 
 /** Compiles the command line of a release from the history, against today's libraries. */
 @NullMarked
@@ -57,9 +59,19 @@ final class ReleaseBuild {
     }
 
     private static List<Path> libraries() {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of)
+        Stream<Path> jars = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of)
                 .filter(entry -> entry.toString().endsWith(".jar"))
-                .filter(jar -> !jar.getFileName().toString().startsWith("synod")).toList();
+                .filter(jar -> !jar.getFileName().toString().startsWith("synod"));
+        return Stream.concat(jars, Stream.of(relocatedLibraries())).toList();
+    }
+
+    /** Returns the jar or the directory of {@code impl/shaded}, which has only libraries, so the history lacks its classes. */
+    private static Path relocatedLibraries() {
+        try {
+            return Path.of(ClassReader.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private static String joined(List<Path> entries) {

@@ -80,6 +80,17 @@ class ReleasedDataTest {
         }
     }
 
+    @Tag("deep")
+    @Test
+    void aTeachersCopyOfTheReplicatedLogGivesItsReferenceAllPoints() throws Exception {
+        String path = "conformance/course/labs/replicated-log";
+        Lab lab = Lab.read(Files.move(Release.ELEVENTH.extract(folder, path).resolve(path), folder.resolve("own-log")));
+
+        try (Grader grader = Grader.of(lab, Release.PROJECT.resolve("specs"), Limits.USUAL)) {
+            assertThat(grader.grade(new Submission("reference", lab.reference())).points()).isEqualTo(100);
+        }
+    }
+
     /** The manifest pins counts of a search that stops at a violation, and a configuration accepts a warning. */
     @ParameterizedTest
     @ValueSource(strings = {"e8aa13d1", "35c0c396"})
@@ -199,6 +210,31 @@ class ReleasedDataTest {
     void aSampleOfTheTenthReleaseKeepsItsResult(String sample, String command, int status, String printed)
             throws IOException {
         assertResult("832b2b9f/" + sample, command, status, printed);
+    }
+
+    @Tag("sweep")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            replay DIR/synod.ndjson DIR/channels.ndjson                                                    | 2 traces: 2 ok
+            replay DIR/behaviour.ndjson --spec DIR/Grants.tla --cfg DIR/Grants.cfg                         | ok, 7 events
+            replay DIR/server.log --mapping DIR/server.map.json --spec DIR/Grants.tla --cfg DIR/Grants.cfg | ok, 3 events
+            """)
+    void theMessagesOfTheEleventhReleaseKeepTheirVerdicts(String command, String printed) throws IOException {
+        assertResult("1f818c519/messages", command, 0, printed);
+    }
+
+    @Tag("sweep")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            traces | replay DIR/instances.ndjson --spec DIR/Vote.tla --strict              | ok, 6 events
+            traces | replay DIR/changes.ndjson --spec DIR/Stock.tla --strict               | ok, 4 events
+            traces | replay DIR/votes.log --mapping DIR/votes.map.json --spec DIR/Vote.tla | ok, 6 events
+            suite  | check DIR --strict --rerun                                            | 1 model: 1 ok (1 limited)
+            suite  | check DIR --constant Limit=3,4 --rerun                                | 2 models: 2 ok (2 limited)
+            proofs | prove DIR --strict                                                    | Starts is proved
+            """)
+    void aSampleOfTheTwelfthReleasePassesAndStaysUnchanged(String sample, String command, String printed) throws IOException {
+        assertResult("114632d43/" + sample, command, 0, printed);
     }
 
     private void assertResult(String sample, String command, int status, String printed) throws IOException {

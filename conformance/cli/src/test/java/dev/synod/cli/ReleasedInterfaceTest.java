@@ -177,7 +177,7 @@ class ReleasedInterfaceTest {
     @Tag("sweep")
     @Test
     void everyKeyThatAReleasedWriterHasIsStillWrittenByItsModule() throws Exception {
-        List<Path> writers = Release.files(Release.ELEVENTH.extract(folder, ":(glob)conformance/*/src/main/java/**"), ".java").stream()
+        List<Path> writers = Release.files(Release.TWELFTH.extract(folder, ":(glob)conformance/*/src/main/java/**"), ".java").stream()
                 .filter(file -> WRITERS.contains(file.getFileName().toString())).toList();
         assertThat(writers).extracting(file -> file.getFileName().toString()).containsAll(WRITERS);
         assertThat(writtenKeys(writers)).hasSizeGreaterThan(100);
