@@ -33,9 +33,8 @@ class ReleasedInterfaceTest {
     private static final Pattern WRITTEN_KEY = Pattern.compile("\\.(?:put|putArray|putObject|putNull|putPOJO|set)\\(\\s*(\"\\w+\")");
     /** The sources of the releases that write JSON which is too slow to produce in a test. */
     private static final Set<String> WRITERS = Set.of("ValenceJson.java", "ExplorationJson.java", "MutationJson.java",
-            "ExploreFigures.java", "ReplayFigures.java", "MessageFigures.java", "GradeFiles.java", "SarifReport.java", "JsonReport.java",
-            "ReplayJson.java");
-    /** The modules of the last release whose writers are now in other modules. */
+            "ExploreFigures.java", "ReplayFigures.java", "MessageFigures.java", "GradeFiles.java", "SarifReport.java", "JsonReport.java");
+    /** The modules of the eleventh release whose writers are now in other modules. */
     private static final Map<String, List<String>> SUCCESSORS = Map.of("tlc", List.of("check"),
             "bench", List.of("cli"));
 
@@ -175,11 +174,13 @@ class ReleasedInterfaceTest {
     }
 
     @Tag("sweep")
-    @Test
-    void everyKeyThatAReleasedWriterHasIsStillWrittenByItsModule() throws Exception {
-        List<Path> writers = Release.files(Release.TWELFTH.extract(folder, ":(glob)conformance/*/src/main/java/**"), ".java").stream()
-                .filter(file -> WRITERS.contains(file.getFileName().toString())).toList();
-        assertThat(writers).extracting(file -> file.getFileName().toString()).containsAll(WRITERS);
+    @ParameterizedTest
+    @CsvSource({"ELEVENTH, ReplayJson.java", "TWELFTH, TraceJson.java ProofJson.java ResultJson.java StrengthJson.java"})
+    void everyKeyThatAReleasedWriterHasIsStillWrittenByItsModule(Release release, String ownWriters) throws Exception {
+        List<String> names = Stream.concat(WRITERS.stream(), Stream.of(ownWriters.split(" "))).toList();
+        List<Path> writers = Release.files(release.extract(folder, ":(glob)conformance/*/src/main/java/**"), ".java").stream()
+                .filter(file -> names.contains(file.getFileName().toString())).toList();
+        assertThat(writers).extracting(file -> file.getFileName().toString()).containsAll(names);
         assertThat(writtenKeys(writers)).hasSizeGreaterThan(100);
         for (Path writer : writers) {
             String module = folder.relativize(writer).getName(1).toString();
