@@ -50,6 +50,17 @@ final class ReleaseBuild {
                 .filter(file -> !file.startsWith(junit)).forEach(arguments::add);
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
                 .as("the release compiles").isZero();
+        copyRepairs(home.resolve("classes"));
+    }
+
+    /** The repairs read their classes in TLC's packages as resources, which the POM of {@code conformance/tlc} makes. */
+    private static void copyRepairs(Path classes) throws IOException {
+        for (String shared : List.of("tlc2/value/impl", "tlc2/tool/liveness")) {
+            Path resources = Files.createDirectories(classes.resolve("META-INF/synod-tlc").resolve(shared));
+            for (Path file : Release.files(classes.resolve(shared), ".class")) {
+                Files.copy(file, resources.resolve(file.getFileName()));
+            }
+        }
     }
 
     private static List<Path> sourceRoots(Path home, String name) throws IOException {
