@@ -7,7 +7,6 @@ import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -100,7 +99,7 @@ final class JsonFile {
         return container;
     }
 
-    private FunctionValue array(JsonParser parser) throws IOException {
+    private FunctionValue array(JsonParser parser) {
         List<Value> items = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             items.add(next(parser, parser.currentToken()));
@@ -108,7 +107,7 @@ final class JsonFile {
         return TupleValue.of(items);
     }
 
-    private FunctionValue object(JsonParser parser) throws IOException {
+    private FunctionValue object(JsonParser parser) {
         Map<Value, Value> fields = new HashMap<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             fields.put(string(parser.currentName()), next(parser, parser.nextToken()));
