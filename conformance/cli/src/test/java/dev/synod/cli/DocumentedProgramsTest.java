@@ -61,7 +61,7 @@ class DocumentedProgramsTest {
     void aRenamedTypeIsNoticed() throws Exception {
         copy("lock");
         Path listing = project.resolve("src/test/java/FragmentsTest.java");
-        Files.writeString(listing, Files.readString(listing).replace("LoggedEvent", "RenamedEvent"));
+        Files.writeString(listing, Files.readString(listing).replace("TraceEvent", "RenamedEvent"));
 
         assertThatThrownBy(this::compile).hasMessageContaining("RenamedEvent");
     }
