@@ -2,6 +2,7 @@ package dev.synod.trace.reader.history;
 
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -146,7 +147,7 @@ final class RealTime {
 
     static Optional<BigDecimal> time(JsonNode json) {
         if (!json.isString()) {
-            return json.isNumber() && Double.isFinite(json.doubleValue()) ? Optional.of(json.decimalValue()) : Optional.empty();
+            return JsonTrees.isFinite(json) ? Optional.of(json.decimalValue()) : Optional.empty();
         } else if (NUMBER.matcher(json.stringValue()).matches()) {
             return Optional.of(new BigDecimal(json.stringValue()));
         }

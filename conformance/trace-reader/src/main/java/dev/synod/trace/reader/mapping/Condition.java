@@ -98,7 +98,7 @@ public record Condition(Predicate<JsonNode> test, List<JsonPointer> places, Stri
         if (field.isString()) {
             return NUMBER.matcher(field.stringValue()).matches() ? new BigDecimal(field.stringValue()) : null;
         }
-        return field.isNumber() && Double.isFinite(field.doubleValue()) ? field.decimalValue() : null;
+        return JsonTrees.isFinite(field) ? field.decimalValue() : null;
     }
 
     static Condition all(List<Condition> parts) {
@@ -129,7 +129,7 @@ public record Condition(Predicate<JsonNode> test, List<JsonPointer> places, Stri
             return one.isValueNode() && other.isValueNode() && JsonTrees.text(one).equals(JsonTrees.text(other));
         }
         return one.isNumber() && other.isNumber() && !(one.isIntegralNumber() && other.isIntegralNumber())
-                ? one.doubleValue() == other.doubleValue() : one.equals(other);
+                ? one.numberValue().doubleValue() == other.numberValue().doubleValue() : one.equals(other);
     }
 
     private static List<JsonPointer> places(List<Condition> parts) {

@@ -133,6 +133,11 @@ public final class JsonTrees {
         return node.isNull() ? "null" : node.asString("");
     }
 
+    /** Returns whether a node is a number within the range of a double. */
+    public static boolean isFinite(JsonNode node) {
+        return node.isNumber() && Double.isFinite(node.numberValue().doubleValue());
+    }
+
     /** Returns {@code {"#set": content}} or the like. */
     public static ObjectNode tagged(String tag, JsonNode content) {
         return NODES.objectNode().set(tag, content);
