@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A project outside of this one, built by a real Maven against the kit installed into a repository of its own: what
@@ -152,6 +154,22 @@ class OutsideProjectTest {
         assertThat(build.status()).as(build.output()).isZero();
         assertThat(build.output()).contains("Tests run: 9, Failures: 0, Errors: 0, Skipped: 0");
         assertThat(temp.resolve("repository/org/junit/jupiter/junit-jupiter-engine/5.14.5")).isDirectory();
+    }
+
+    /** Spring Boot imposes its versions of JUnit and Jackson. Jackson 3 would fail with the annotations of Spring Boot 3. */
+    @ParameterizedTest
+    @ValueSource(strings = {"3.5.16", "4.2.1"})
+    void passesUnderTheBomOfSpringBoot(String version) throws IOException, InterruptedException {
+        Path project = make("boot" + version.charAt(0));
+        edit(project.resolve("pom.xml"), "<groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}",
+                "<groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>" + version);
+        edit(project.resolve("pom.xml"), "\n  <dependencies>", "\n  <dependencies><dependency><groupId>org.springframework.boot</groupId>"
+                + "<artifactId>spring-boot-starter-json</artifactId></dependency>");
+
+        Build build = build(project, "verify");
+
+        assertThat(build.status()).as(build.output()).isZero();
+        assertThat(build.output()).contains("Tests run: 9, Failures: 0, Errors: 0, Skipped: 0", "1 of 1 specification ok");
     }
 
     @Test
