@@ -14,6 +14,9 @@ final class Inventory {
     private static final Pattern DEEP = Pattern.compile("(?m)^\\s*@[\\w.]*Tag\\(\"deep\"\\)");
     private static final Pattern SAMPLING = Pattern.compile("AlgorithmSample|\"tests\\.labs\"");
 
+    /** Only the archive's script runs these classes. An algorithm's checks read the stored traces, which select the algorithm. */
+    private static final String RECORDINGS = "impl/algorithms/src/test/.*Recordings\\.java";
+
     private final Map<Check, Pattern> files = new LinkedHashMap<>();
     private final Set<Check> core = new HashSet<>();
     private final Set<Check> sampling = new HashSet<>();
@@ -34,7 +37,8 @@ final class Inventory {
         ChangedProofs.all(checkout).forEach(proof -> add(new Check(Check.Kind.PROOF, proof), Pattern.quote(proof)));
         add(new Check(Check.Kind.SCRIPT, "service"), "\\.ci/service|conformance/docs/(database-service\\.md|example/.*)");
         add(new Check(Check.Kind.SCRIPT, "archive"),
-                "\\.ci/readme|README\\.md|conformance/docs/(quick-start|parliament)\\.md|conformance/cli/(pom\\.xml|src/main/assembly/.*)");
+                "\\.ci/readme|README\\.md|conformance/docs/(quick-start|parliament)\\.md|conformance/cli/(pom\\.xml|src/main/assembly/.*)"
+                        + "|impl/recordings/.*|" + RECORDINGS);
     }
 
     Set<Check> checks() {
@@ -83,7 +87,7 @@ final class Inventory {
     private void addAlgorithm(String family, String name) {
         String packages = "impl/algorithms/src/[^/]+/java/dev/synod/algorithms/";
         String ownPackage = family + "/" + name.replace("-", "");
-        String ownCode = packages + ownPackage + "/.*";
+        String ownCode = "(?!" + RECORDINGS + ")" + packages + ownPackage + "/.*";
         String sharedCode = packages + "(" + family + "/)?[^/]+(?<!Test)\\.java";
         String ownData = "(specs|traces)/" + family + "/" + name + "/.*";
         add(new Check(Check.Kind.ALGORITHM, name), String.join("|", ownCode, sharedCode, ownData));

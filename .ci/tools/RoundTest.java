@@ -98,6 +98,16 @@ final class RoundTest {
     }
 
     @Test
+    void changedRecordingsSelectTheScriptThatRunsThem() throws IOException {
+        raiseTo(2);
+        write("impl/algorithms/src/test/java/dev/synod/algorithms/f/twowords/TwoWordsRecordings.java", "");
+        assertEquals(List.of("archive"), selected(Check.Kind.SCRIPT));
+        assertEquals(List.of(), selected(Check.Kind.ALGORITHM));
+        write("traces/f/two-words/run.ndjson", "");
+        assertEquals(List.of("two-words"), selected(Check.Kind.ALGORITHM));
+    }
+
+    @Test
     void aSharedModuleSelectsTheAlgorithmsThatImportIt() throws IOException {
         write("specs/g/other/D.tla", "EXTENDS Family");
         write("specs/g/lib/Family.tla", "EXTENDS Network");
