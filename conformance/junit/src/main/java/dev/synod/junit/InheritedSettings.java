@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -35,7 +36,7 @@ final class InheritedSettings implements InvocationHandler {
                 values.put(name, Stream.of((String[]) inherited, names).flatMap(Arrays::stream).distinct().toList());
             } else {
                 boolean inherits = !NOT_INHERITED.contains(name) && !(TOTALS.contains(name) && countsAlone(outer, inner));
-                values.put(name, inherits && own.equals(attribute.getDefaultValue()) ? inherited : own);
+                values.put(name, inherits && Objects.equals(own, attribute.getDefaultValue()) ? inherited : own);
             }
         }
     }
