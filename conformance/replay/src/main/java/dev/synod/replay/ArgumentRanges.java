@@ -27,6 +27,7 @@ final class ArgumentRanges {
     private final List<String> withoutRange = new ArrayList<>();
     /** The logged argument for which each identifier or parameter stands. */
     private final Map<Symbol, String> arguments = new HashMap<>();
+    private final List<Expr> conjuncts = new ArrayList<>();
     private final Plan plan;
 
     /** @param logged the names of the arguments that the event gives, each of which the disjunct has */
@@ -44,6 +45,7 @@ final class ArgumentRanges {
         }
         plan.disjunct().path().forEach(this::read);
         readGuard(plan.disjunct().body());
+        conjuncts.add(plan.disjunct().body());
     }
 
     private static Plan withAllChoices(Plan plan) {
@@ -70,6 +72,11 @@ final class ArgumentRanges {
         return withoutRange;
     }
 
+    /** Returns the formulas that together are the disjunct's step. */
+    List<Expr> conjuncts() {
+        return conjuncts;
+    }
+
     private void read(NextRelation.Node node) {
         switch (node) {
             case NextRelation.Exists exists -> readQuantifier(exists);
@@ -77,6 +84,8 @@ final class ArgumentRanges {
             case NextRelation.Conjunction conjunction -> {
                 conjunction.before().forEach(this::readGuard);
                 conjunction.after().forEach(this::readGuard);
+                conjuncts.addAll(conjunction.before());
+                conjuncts.addAll(conjunction.after());
             }
             case NextRelation.Condition _, NextRelation.Local _ -> { }
         }
@@ -123,7 +132,8 @@ final class ArgumentRanges {
         }
     }
 
-    private @Nullable String argumentOf(Expr expr) {
+    /** Returns the logged argument that an expression is; null if it is none. */
+    @Nullable String argumentOf(Expr expr) {
         return expr instanceof Expr.Call call ? arguments.get(call.symbol()) : null;
     }
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -89,17 +90,40 @@ final class KeylessSteps {
      * @param instance stands before the step
      */
     @Nullable Verdict missedChange(InstanceConstants constants, TraceEvent skipped, ReplaySession instance) {
-        SharedValues values = new SharedValues(new Participants(constants, header)::looksLikeOutsider);
-        for (String variable : header.shared()) {
+        Participants participants = new Participants(constants, header);
+        for (String variable : Stream.concat(header.shared().stream(), header.observed().stream()).toList()) {
             Value logged = skipped.state().get(variable);
-            if (logged != null && instance.states().stream().map(state -> state.get(variable))
-                    .noneMatch(known -> known != null && values.keeps(logged, known))) {
+            if (logged == null) {
+                continue;
+            }
+            SharedValues values = new SharedValues(
+                    changesOnlyOutsiders(participants, skipped, variable) ? participants::looksLikeOutsider : _ -> false);
+            Predicate<Value> isKept = header.observed().contains(variable) ? known -> values.keepsAt(skipped.node(), logged, known)
+                    : known -> values.keeps(logged, known);
+            if (instance.states().stream().map(state -> state.get(variable)).noneMatch(known -> known != null && isKept.test(known))) {
                 return new Verdict.Unknown("event " + skipped.n() + " (" + skipped.describe() + ") concerns only those who take no "
                         + "part in this instance, but changes " + variable + ". Change it in an action without such an argument",
                         List.of());
             }
         }
         return null;
+    }
+
+    /** Returns whether the specification shows that a step changes a variable only in the elements and entries of its outsiders. */
+    private boolean changesOnlyOutsiders(Participants participants, TraceEvent step, String variable) {
+        if (step.details().stutter()) {
+            return true;
+        }
+        Map<String, Value> arguments = Objects.requireNonNullElse(step.args(), Map.of());
+        return disjuncts(step.action(), arguments.keySet()).stream().map(Disjunct::ranges).allMatch(ranges -> {
+            // The only argument with a range that the step does not give is the one for its node.
+            List<String> outsiders = ranges.logged().stream().filter(range -> participants
+                    .roles(arguments.getOrDefault(range.argument(), Value.of(step.node())), range.set()).contains(Role.OUTSIDER))
+                    .map(ArgumentRanges.Range::argument).toList();
+            OutsiderChanges changes = new OutsiderChanges(variable,
+                    expr -> outsiders.stream().anyMatch(outsider -> outsider.equals(ranges.argumentOf(expr))));
+            return ranges.conjuncts().stream().allMatch(changes::areAllOf);
+        });
     }
 
     /**

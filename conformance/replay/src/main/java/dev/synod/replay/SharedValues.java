@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Compares the value that a skipped step logs for a shared variable with the value in an instance. The two may differ by the elements
+ * Compares the value that a skipped step logs for a variable with the value in an instance. The two may differ by the elements
  * and entries of outsiders, of whom the instance knows nothing.
  *
  * @param namesOutsider whether an element or a key is an outsider's
@@ -26,6 +26,24 @@ record SharedValues(Predicate<Value> namesOutsider) {
             case Value.Partial some -> agree(some.entries(), known);
             case Value.Updates changes -> changes.updates().stream().allMatch(this::concernsOutsiders);
             default -> projection(logged).equals(projection(known));
+        };
+    }
+
+    /** Returns the same for the entry of one node. The instance knows nothing of a node that its function lacks. */
+    boolean keepsAt(String node, Value logged, Value function) {
+        return entries(function).stream().filter(entry -> InstanceConstants.name(entry.key()).equals(node))
+                .allMatch(entry -> keeps(logged, entry.value()));
+    }
+
+    /** Returns the entries of a function in any of its forms; none for another value. */
+    private static List<Value.Entry> entries(Value value) {
+        return switch (value) {
+            case Value.Fun function -> function.entries();
+            case Value.Rec record -> record.fields().entrySet().stream()
+                    .map(field -> new Value.Entry(Value.of(field.getKey()), field.getValue())).toList();
+            case Value.Tup(List<Value> elements) -> IntStream.range(0, elements.size())
+                    .mapToObj(index -> new Value.Entry(Value.of(index + 1), elements.get(index))).toList();
+            default -> List.of();
         };
     }
 
@@ -48,11 +66,7 @@ record SharedValues(Predicate<Value> namesOutsider) {
         return switch (value) {
             case Value.SetOf set -> set.elements().stream().filter(namesOutsider.negate()).map(this::projection)
                     .collect(Collectors.toSet());
-            case Value.Fun function -> projection(function.entries());
-            case Value.Rec record -> projection(record.fields().entrySet().stream()
-                    .map(field -> new Value.Entry(Value.of(field.getKey()), field.getValue())).toList());
-            case Value.Tup(List<Value> elements) -> projection(IntStream.range(0, elements.size())
-                    .mapToObj(index -> new Value.Entry(Value.of(index + 1), elements.get(index))).toList());
+            case Value.Fun _, Value.Rec _, Value.Tup _ -> projection(entries(value));
             default -> InstanceConstants.name(value);
         };
     }

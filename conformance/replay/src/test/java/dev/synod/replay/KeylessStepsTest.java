@@ -33,6 +33,8 @@ class KeylessStepsTest {
             Guarded(x) == IsShard(x) /\\ Raise
             Inner == epoch > 0 /\\ \\E x \\in Shard : x = x /\\ Raise
             Purge(x) == x = x /\\ alive' = {1} /\\ UNCHANGED <<epoch, boots>>
+            Revoke(x) == x = x /\\ alive' = alive \\cup {3} /\\ UNCHANGED <<epoch, boots>>
+            Join(x) == alive' = alive \\cup {x} /\\ UNCHANGED <<epoch, boots>>
             None == epoch > 0 /\\ Raise
             Next == (\\E e \\in 1..9 : Vote(e)) \\/ (\\E s \\in Shard : Boot(s)) \\/ (%s)
             ====
@@ -134,6 +136,36 @@ class KeylessStepsTest {
         String purge = "'node':'3','action':'Purge','args':{'x':3},'state':{'alive':{'#set':[1]}}";
         assertOutcome("\\E x \\in Shard : Purge(x)", withSet, purge, "unknown");
         assertOutcome(overShards, withSet, "'node':'3','action':'One','args':{'x':3},'state':{'alive':{'#set':[3,2,1]}}", "skips");
+    }
+
+    @Test
+    void anElementIsAnOutsidersOnlyIfTheActionTakesItFromItsArgument() throws IOException {
+        String header = HEADER + ",'shared':['alive']";
+        String step = "'node':'3','action':'%s','args':{'x':3},'state':{'alive':{'#set':[1,2,3]}}";
+        assertOutcome("\\E x \\in Shard : Join(x)", header, step.formatted("Join"), "skips");
+        assertOutcome("\\E x \\in Shard : Revoke(x)", header, step.formatted("Revoke"), "unknown");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 3", "0, 0"})
+    void aSkippedStepCannotChangeTheEntryOfANodeThatTheInstanceHas(int raise, int status) throws IOException {
+        Path module = Files.writeString(folder.resolve("Fenced.tla"), """
+                ---- MODULE Fenced ----
+                EXTENDS Naturals
+                CONSTANT Shard
+                VARIABLE boots
+                Init == boots = [c \\in {"c"} |-> 0]
+                Evict(s) == s = s /\\ boots' = [boots EXCEPT !["c"] = @ + %d]
+                Commit(e) == e = boots["c"] /\\ UNCHANGED boots
+                Next == (\\E s \\in Shard : Evict(s)) \\/ (\\E e \\in 0..1 : Commit(e))
+                ====
+                """.formatted(raise));
+        Path run = trace(HEADER, BEGIN.replace("'1'", "'c'"), "'node':'c','action':'Evict','args':{'s':3},'state':{'boots':" + raise + "}",
+                "'node':'c','instance':'t','action':'Commit','args':{'e':0}");
+
+        try (Replayer replayer = Replayer.ofModule(module)) {
+            assertThat(replayer.replay(run).exitCode()).isEqualTo(status);
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.synod.replay.convert;
 
+import dev.synod.files.JsonStreams;
 import dev.synod.replay.ReplayListener;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.SpecSession;
@@ -30,7 +31,7 @@ import synod.shaded.jackson.core.json.JsonFactory;
  * them under {@code modelValues}, so that this project's reader knows them again.
  */
 public final class ItfWriter {
-    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults().disable(StreamWriteFeature.AUTO_CLOSE_TARGET).build();
+    private static final JsonFactory JSON = JsonStreams.builder().disable(StreamWriteFeature.AUTO_CLOSE_TARGET).build();
 
     private final TraceHeader header;
     private final Set<String> modelValues = new TreeSet<>();
