@@ -18,6 +18,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class WrongRanges {
+    private static final String STRING = String.valueOf(pcal.TLAToken.STRING);
+
     private WrongRanges() {
     }
 
@@ -56,9 +58,10 @@ final class WrongRanges {
         return Boolean.parseBoolean(declaration.text("isEq"));
     }
 
-    /** Returns the words of a variable's first value. A string or field that is spelt like a variable only adds a suspect. */
+    /** Returns the words of a variable's first value, without its strings. */
     private static Stream<String> names(PlusCalTree variable) {
-        return variable.nodes("val").flatMap(PlusCalTree::all).map(token -> token.text("string"));
+        return variable.nodes("val").flatMap(PlusCalTree::all).filter(token -> !token.text("type").equals(STRING))
+                .map(token -> token.text("string"));
     }
 
     /** Returns whether the translation has {@code name[CHOOSE self}. A translator without the fault does not write that. */

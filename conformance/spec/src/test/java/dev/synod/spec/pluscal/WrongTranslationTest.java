@@ -69,6 +69,7 @@ class WrongTranslationTest {
             1 ¦ procedure F() variable a = self; { f: return } process (p \\in S) variable b \\in 0..a; { l: call F() }
             0 ¦ process (p \\in S) variables a = 3, b \\in 0..a; { l: skip }
             0 ¦ process (p \\in S) variables a = self, b \\in {"a"}; { l: skip }
+            0 ¦ process (p \\in S) variables a = [role |-> "self", most |-> 2], b \\in 0..a.most; { l: skip }
             0 ¦ process (p = 1) variables a \\in 0..1, b \\in 0..a; { l: skip }
             0 ¦ variable a \\in 0..1; process (p \\in S) variables b = a, c \\in 0..b; { l: skip }
             0 ¦ process (p \\in S) variables a = self, b = 0; { l: with (v \\in 0..a) { b := v } }
