@@ -8,6 +8,7 @@ import dev.synod.replay.result.Verdict;
 import dev.synod.spec.manifest.LocatedJson;
 import dev.synod.spec.text.OneLineNames;
 import dev.synod.spec.text.UnusableInputException;
+import dev.synod.trace.reader.syntax.JsonTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.exc.StreamReadException;
 import synod.shaded.jackson.databind.JsonNode;
 import synod.shaded.jackson.databind.ObjectMapper;
 
@@ -124,10 +126,10 @@ public final class RecordedTraces {
                 throw unusable(file, "no object", "{\"TRACE.ndjson\":{\"verdict\":...},...}", "correct the file");
             }
             root.properties().forEach(e -> expectations.put(e.getKey(), expectation(file, e.getKey(), e.getValue())));
-        } catch (JacksonException e) {
+        } catch (StreamReadException e) {
             throw new UnusableInputException(file + ":" + e.getLocation().getLineNr() + ":" + e.getLocation().getColumnNr(),
                     "no JSON (" + LocatedJson.problem(e) + ")", "an object of expectations", "correct the file");
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             throw unusable(file, "a file that cannot be read", "which verdict each trace must get",
                     "check that it exists and is readable");
         }
@@ -176,7 +178,7 @@ public final class RecordedTraces {
     }
 
     private static String text(JsonNode node, String key) {
-        return node.has(key) ? node.get(key).asString("") : null;
+        return node.has(key) ? JsonTrees.text(node.get(key)) : null;
     }
 
     /** Returns how a result differs from what is expected, or null if it does not. */

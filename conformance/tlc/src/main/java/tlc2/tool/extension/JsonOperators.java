@@ -1,5 +1,6 @@
 package tlc2.tool.extension;
 
+import dev.synod.files.JsonStreams;
 import dev.synod.files.OutputFile;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -32,7 +33,7 @@ import tlc2.value.impl.Value;
 @NullMarked
 final class JsonOperators {
     private static final String JSON = "Json";
-    private static final JsonFactory FACTORY = JsonFactory.builderWithJackson2Defaults().build();
+    private static final JsonFactory FACTORY = JsonStreams.builder().build();
 
     private JsonOperators() {
     }

@@ -19,6 +19,6 @@ public final class Json {
 
     /** Returns these settings, to which a caller adds its own. */
     public static JsonMapper.Builder builder() {
-        return JsonMapper.builderWithJackson2Defaults();
+        return JsonMapper.builder(JsonStreams.builder().build()).configureForJackson2();
     }
 }

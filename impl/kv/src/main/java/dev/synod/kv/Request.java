@@ -1,5 +1,6 @@
 package dev.synod.kv;
 
+import dev.synod.files.JsonStreams;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ import synod.shaded.jackson.core.json.JsonFactory;
  */
 record Request(String client, int seq, Operation operation) {
 
-    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults().build();
+    private static final JsonFactory JSON = JsonStreams.builder().build();
     private static final int MOST_PARTS = 6;
 
     /** Returns a request that belongs to no client. */

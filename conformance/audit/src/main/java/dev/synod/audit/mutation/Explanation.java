@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import synod.shaded.jackson.core.JacksonException;
+import synod.shaded.jackson.core.exc.StreamReadException;
 import synod.shaded.jackson.databind.JsonNode;
 import synod.shaded.jackson.databind.ObjectMapper;
 
@@ -56,10 +57,10 @@ public record Explanation(Kind kind, String why) {
         JsonNode root;
         try {
             root = JSON.readTree(Files.readAllBytes(file));
-        } catch (JacksonException e) {
+        } catch (StreamReadException e) {
             throw unusable(file + ":" + e.getLocation().getLineNr() + ":" + e.getLocation().getColumnNr(),
                     "no JSON (" + LocatedJson.problem(e) + ")");
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             throw unusable(file.toString(), "a file that cannot be read");
         }
         if (root == null || !root.isObject()) {

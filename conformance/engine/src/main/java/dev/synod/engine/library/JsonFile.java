@@ -7,6 +7,7 @@ import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
+import dev.synod.files.JsonStreams;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +27,7 @@ import synod.shaded.jackson.core.json.JsonFactory;
 /** The value of a JSON or NDJSON file, and the lines of its objects and arrays. */
 @NullMarked
 final class JsonFile {
-    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults().build();
+    private static final JsonFactory JSON = JsonStreams.builder().build();
     /** A number with a greater exponent is not expanded to an integer. */
     private static final int MOST_ZEROS = 100;
 

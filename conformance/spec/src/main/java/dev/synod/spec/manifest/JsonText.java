@@ -1,5 +1,6 @@
 package dev.synod.spec.manifest;
 
+import dev.synod.files.JsonStreams;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ import synod.shaded.jackson.databind.node.StringNode;
  */
 public final class JsonText {
 
-    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults().build();
+    private static final JsonFactory JSON = JsonStreams.builder().build();
     private static final String INDENT = "  ";
 
     private final String text;

@@ -1,6 +1,7 @@
 package dev.synod.spec.manifest;
 
 import dev.synod.files.EncodedText;
+import dev.synod.files.JsonStreams;
 import dev.synod.files.MarkedInput;
 import dev.synod.spec.text.UnusableInputException;
 import java.math.BigDecimal;
@@ -24,7 +25,7 @@ import synod.shaded.jackson.core.json.JsonFactory;
  */
 public final class LocatedJson {
 
-    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults().build();
+    private static final JsonFactory JSON = JsonStreams.builder().build();
 
     private final Path file;
     private final String path;

@@ -1,5 +1,6 @@
 package dev.synod.trace.reader;
 
+import dev.synod.files.JsonStreams;
 import dev.synod.trace.Printable;
 import dev.synod.trace.SentMessage;
 import dev.synod.trace.TraceEnding;
@@ -52,7 +53,7 @@ public final class TraceReader implements TraceSource {
     /** The longest line that is read, in bytes. */
     public static final int MAX_LINE = Lines.MAX_LINE;
 
-    private static final JsonFactory JSON = InputLimits.json(JsonFactory.builderWithJackson2Defaults());
+    private static final JsonFactory JSON = InputLimits.json(JsonStreams.builder());
 
     private final Lines lines;
     private final String name;

@@ -1,5 +1,6 @@
 package dev.synod.trace.reader.mapping;
 
+import dev.synod.files.JsonStreams;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.syntax.InputLimits;
@@ -22,7 +23,6 @@ import synod.shaded.jackson.core.JsonParser;
 import synod.shaded.jackson.core.JsonPointer;
 import synod.shaded.jackson.core.JsonToken;
 import synod.shaded.jackson.core.StreamReadFeature;
-import synod.shaded.jackson.core.json.JsonFactory;
 import synod.shaded.jackson.core.json.JsonReadFeature;
 import synod.shaded.jackson.databind.DeserializationFeature;
 import synod.shaded.jackson.databind.JsonNode;
@@ -32,7 +32,7 @@ import synod.shaded.jackson.databind.json.JsonMapper;
 @NullMarked
 public final class MappingText {
     /** Strict JSON, within the limits of a trace. */
-    static final JsonMapper JSON = JsonMapper.builder(InputLimits.json(JsonFactory.builderWithJackson2Defaults()))
+    static final JsonMapper JSON = JsonMapper.builder(InputLimits.json(JsonStreams.builder()))
             .configureForJackson2()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)

@@ -1,5 +1,6 @@
 package dev.synod.trace.reader.syntax;
 
+import dev.synod.files.JsonStreams;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.IdentityHashMap;
@@ -25,8 +26,7 @@ import synod.shaded.jackson.databind.node.ObjectNode;
 public final class JsonTrees {
     public static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    private static final JsonFactory JSON =
-            InputLimits.json(JsonFactory.builderWithJackson2Defaults().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS));
+    private static final JsonFactory JSON = InputLimits.json(JsonStreams.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS));
     /** Beyond this a floating-point number may have lost digits of the integer that it stands for. */
     private static final BigDecimal EXACT = BigDecimal.valueOf(1L << 53);
 

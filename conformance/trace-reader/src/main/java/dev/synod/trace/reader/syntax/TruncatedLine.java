@@ -1,5 +1,6 @@
 package dev.synod.trace.reader.syntax;
 
+import dev.synod.files.JsonStreams;
 import org.jspecify.annotations.NullMarked;
 import synod.shaded.jackson.core.JacksonException;
 import synod.shaded.jackson.core.JsonParser;
@@ -11,7 +12,7 @@ import synod.shaded.jackson.core.json.JsonFactory;
 /** Recognises a last line whose writer crashed. Only such a line may be left out: any other may hold whole events. */
 @NullMarked
 public final class TruncatedLine {
-    private static final JsonFactory JSON = InputLimits.json(JsonFactory.builderWithJackson2Defaults());
+    private static final JsonFactory JSON = InputLimits.json(JsonStreams.builder());
 
     private TruncatedLine() {}
 
