@@ -117,7 +117,7 @@ final class Candidates {
     /** Proposes that an instance substitutes in the text of a definition, or that it does not. */
     private void instantiateDefinition() {
         Formula definition = random.any(base.definitions());
-        Substitution instance = random.any(Substitution.ALL);
+        Substitution instance = random.any(Substitution.naming(definition));
         Formula copy = instance.of(definition);
         Formula claim = random.any(List.of(copy, copy.under(Kind.NOT), Formula.of(Kind.IFF, copy, instance.inText(definition)),
                 Formula.of(Kind.IFF, copy, definition)));

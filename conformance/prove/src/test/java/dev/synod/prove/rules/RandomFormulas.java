@@ -98,7 +98,8 @@ final class RandomFormulas {
         } else if (depth > 0) {
             return operator().apply(tree(depth - 1, withK));
         } else if (!definitions.isEmpty() && chance(.12)) {
-            return chance(.5) ? any(definitions) : any(Substitution.ALL).of(any(definitions));
+            Formula definition = any(definitions);
+            return chance(.5) ? definition : any(Substitution.naming(definition)).of(definition);
         } else if (chance(.15)) {
             return Formula.of(Kind.UNCHANGED, variable(), 0);
         }

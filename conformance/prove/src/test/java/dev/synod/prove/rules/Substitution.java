@@ -17,6 +17,15 @@ record Substitution(String name, String arguments, String forX, String forY) {
             "Merge == INSTANCE Base WITH x <- x, y <- x", "Fix == INSTANCE Base WITH x <- 0, y <- y",
             "With(u) == INSTANCE Base WITH x <- u, y <- y");
 
+    /**
+     * Returns the instances through which the prover lets a proof name a definition. It refuses a module that selects a subexpression
+     * with ENABLED through an instance with arguments, as SelectedArgumentsTest shows, and the module's other steps would be lost.
+     */
+    static List<Substitution> naming(Formula definition) {
+        boolean selectsBinder = definition.text().contains("!") && definition.has(Kind.ENABLED, Kind.CDOT, Kind.WF, Kind.SF);
+        return selectsBinder ? ALL.stream().filter(instance -> instance.arguments.isEmpty()).toList() : ALL;
+    }
+
     String prefix() {
         return name + arguments + "!";
     }
