@@ -157,7 +157,7 @@ class NarratedRunsTest {
         } else if (value.isObject() && !value.has("#tup")) {
             value.propertyNames().forEach(name -> hidden(template, path.isEmpty() ? name : path + "." + name, value.get(name))
                     .forEach(hidden::add));
-        } else if (!path.equals("type") && !value.asString().matches("[pn]\\d") && !List.of(template.split("[{},|]")).contains(path)) {
+        } else if (!path.equals("type") && !value.asString("").matches("[pn]\\d") && !List.of(template.split("[{},|]")).contains(path)) {
             hidden.add(path);
         }
         return hidden.stream();
