@@ -188,7 +188,7 @@ class OtherBuildsTest {
                     requires org.junit.platform.launcher;
                 }
                 """);
-        String path = joined(jars, own("(junit-|opentest4j|apiguardian).*"));
+        String path = joined(jars, own("(junit-|opentest4j|apiguardian|jspecify).*"));
         compile("-p", path);
         Stream<String> module = Stream.of("-p", "classes" + File.pathSeparator + path, "-m", "example/example.Main");
         assertResults(Child.java(project, Stream.concat(Stream.of(options), module).toArray(String[]::new)).ending(0));
