@@ -78,7 +78,7 @@ final class WrongCalls {
                     + call.text("line") + " leads to " + target;
             int label = writtenLabels.indexOf(target);
             if (label < 0) {
-                found.add(Finding.of(FindingKind.WRONG_TRANSLATION, place, jump + ", which is no label of the caller",
+                found.add(Finding.of(FindingKind.WRONG_TRANSLATION, place, jump + ", which is not a label of the caller",
                         "Correct the label, and translate again"));
             } else if (!renamedLabels.get(label).equals(renamed.get(node).text("after"))) {
                 found.add(Finding.of(FindingKind.WRONG_TRANSLATION, place, jump + ", although the translator has renamed that label to "
