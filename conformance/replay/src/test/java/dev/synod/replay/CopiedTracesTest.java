@@ -163,7 +163,7 @@ class CopiedTracesTest {
     }
 
     @Test
-    void eventsWithMessagesAreRefusedUnderAHeaderWithoutANetwork() throws IOException {
+    void sentMessagesAreRefusedUnderAHeaderWithoutANetwork() throws IOException {
         assertThat(REPLAYER.replay(copy(TraceReader.of(wrongSend()), TraceHeader::withoutMessages)).exitCode()).isEqualTo(2);
     }
 
